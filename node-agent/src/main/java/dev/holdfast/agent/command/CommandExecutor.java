@@ -43,6 +43,7 @@ public final class CommandExecutor {
     private final Runnable onCompletion;
     private final ProblemRegistry problems;
     private volatile AgentRecord record;
+    private volatile boolean fencePersisted;
     private @Nullable Task running;
     private boolean saveFailed;
 
@@ -68,10 +69,16 @@ public final class CommandExecutor {
         this.onCompletion = onCompletion;
         this.problems = problems;
         this.record = store.load();
+        this.fencePersisted = record.fenced().isPresent();
     }
 
     public AgentRecord record() {
         return record;
+    }
+
+    /** Returns whether the stored record has a fence, which then survives a restart of the agent. */
+    public boolean isFencePersisted() {
+        return fencePersisted;
     }
 
     public synchronized boolean isIdle() {
@@ -93,7 +100,7 @@ public final class CommandExecutor {
      * @throws InterruptedException if interrupted while waiting for the result; the command keeps running
      * @throws ProblemException with {@code wrong-node}, {@code stale-command} or {@code command-in-progress} if the
      *     command is rejected, or with {@code command-not-persisted} if the agent record cannot be written. The command
-     *     was not started, except that a lease may have been acquired
+     *     was not started, except that a lease may have been acquired, and that an immediate fence stops the server
      */
     public CommandResponse submit(AgentCommand command) throws InterruptedException {
         Task task;
@@ -274,9 +281,13 @@ public final class CommandExecutor {
             record = next;
         } catch (IOException e) {
             log.error("Rejected command {}, because the agent record cannot be written", command.fencingToken(), e);
+            // A fast fence is planned, and is better abandoned: no command could start the server again.
+            if (command.action().equals(new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE))) {
+                fenceSelf("requested by the control plane");
+            }
             throw new ProblemException(
                     ProblemCode.COMMAND_NOT_PERSISTED,
-                    "The command was not started, because the agent record cannot be written: " + e.getMessage());
+                    "The command was rejected, because the agent record cannot be written: " + e.getMessage());
         }
     }
 
@@ -307,6 +318,7 @@ public final class CommandExecutor {
     private void save(AgentRecord next) throws IOException {
         try {
             store.save(next);
+            fencePersisted = next.fenced().isPresent();
             saveFailed = false;
             problems.clear(RECORD_SOURCE);
         } catch (IOException e) {

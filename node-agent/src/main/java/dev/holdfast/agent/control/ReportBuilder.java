@@ -276,7 +276,7 @@ final class ReportBuilder {
 
     /** Reports a fenced server without waiting for the supervisor's next check, because a switchover waits for it. */
     private PostgresState postgresState(AgentRecord record, ServerStatus status) {
-        return record.fenced().isPresent() && engine.hasStopped() ? PostgresState.FENCED : status.state();
+        return supervisor.isDurablyFenced(record) ? PostgresState.FENCED : status.state();
     }
 
     private static boolean isDown(PostgresState state) {

@@ -87,6 +87,11 @@ public final class PostgresSupervisor implements AutoCloseable {
         return record.fenced().isPresent() && !(executor.isSteppingDown() && engine.isReady());
     }
 
+    /** Returns whether a fenced server has stopped, and no restart of it or of the agent can make it a primary. */
+    public boolean isDurablyFenced(AgentRecord record) {
+        return record.fenced().isPresent() && executor.isFencePersisted() && engine.hasStoppedAsStandby();
+    }
+
     /**
      * Waits until PostgreSQL leaves the known state or the timeout expires.
      *
@@ -214,7 +219,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         PostgresState state;
         Optional<String> detail = Optional.empty();
         boolean absent = dataPresence.check(record.assignment().isPresent(), idle);
-        if (record.fenced().isPresent() && engine.hasStopped()) {
+        if (isDurablyFenced(record)) {
             state = PostgresState.FENCED;
             detail = record.fenced().map(AgentRecord.Fenced::reason);
         } else if (running) {
@@ -253,7 +258,13 @@ public final class PostgresSupervisor implements AutoCloseable {
                 backoffElapsed));
         boolean started = switch (step) {
             case NOTHING -> false;
-            case STOP -> executor.runIfIdle("stop the fenced server", current -> engine.fence(true));
+            case STOP ->
+                executor.runIfIdle("complete the fence", current -> {
+                    // A command may have started the server since the record was read.
+                    if (current.fenced().isPresent()) {
+                        engine.fence(true);
+                    }
+                });
             case START_STANDBY ->
                 executor.runIfIdle(
                         "start the standby",

@@ -11,7 +11,7 @@ final class RepairDecider {
     /** The action to take. */
     enum Step {
         NOTHING,
-        /** Stop a server that is running although it is fenced. */
+        /** Stop a fenced server that is running, and mark it as a standby. */
         STOP,
         /** Start a stopped standby. */
         START_STANDBY,
@@ -26,7 +26,7 @@ final class RepairDecider {
      *
      * @param idle whether no task is running
      * @param role the assigned role; empty if there is none
-     * @param running for a fenced server, whether any of its processes remains
+     * @param running for a fenced server, whether any of its processes remains or the fence is not durable yet
      * @param lacksUpstream whether a running standby is not configured for the upstream that it was assigned
      * @param backoffElapsed whether the retry interval has elapsed since the last attempt
      */

@@ -87,6 +87,20 @@ class CommandExecutorTest {
     }
 
     @Test
+    void stopsServerIfImmediateFenceCannotBePersisted() throws Exception {
+        CommandExecutor executor = executor(Duration.ofSeconds(10));
+        Files.createDirectories(directory.resolve("agent-record.json.new/in-the-way"));
+        AgentCommand fence = CommandDeciderTest.command(1, 1, new CommandAction.Fence(FenceMode.IMMEDIATE));
+
+        assertThatThrownBy(() -> executor.submit(fence)).isInstanceOf(ProblemException.class);
+
+        Awaitility.await().until(executor::isIdle);
+        assertThat(executed).containsExactly("self");
+        assertThat(executor.record().fenced()).isPresent();
+        assertThat(executor.record().accepted()).isEqualTo(new FencingToken(0, 0));
+    }
+
+    @Test
     void selfFencesEvenIfRecordCannotBeWritten() throws Exception {
         CommandExecutor executor = executor(Duration.ofSeconds(10));
         Files.createDirectories(directory.resolve("agent-record.json.new/in-the-way"));

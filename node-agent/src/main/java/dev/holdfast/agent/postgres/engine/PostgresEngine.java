@@ -325,8 +325,8 @@ public final class PostgresEngine {
      * Stops a primary for a switchover, like {@link #fence}. It keeps serving for as long as its checkpoint takes.
      *
      * @param lease the remaining lease; empty if the server needs none
-     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
-     *     or if its processes cannot be signaled or killed
+     * @throws PostgresException if its processes cannot be signaled or killed, or if the standby's files cannot be
+     *     written. In the last case the server has stopped, but may start as a primary if it is started externally
      * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
      *     the shutdown, which then continues
      */
@@ -338,8 +338,8 @@ public final class PostgresEngine {
     /**
      * Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it.
      *
-     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
-     *     or if its processes cannot be signaled or killed
+     * @throws PostgresException if its processes cannot be signaled or killed, or if the standby's files cannot be
+     *     written. In the last case the server has stopped, but may start as a primary if it is started externally
      * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
      *     the shutdown, which then continues
      */
@@ -823,9 +823,12 @@ public final class PostgresEngine {
         local.pingCached(QUICK_TIMEOUT);
     }
 
-    /** Returns whether the server can no longer serve, write or send WAL, although its processes may still be exiting. */
-    public boolean hasStopped() {
-        return local.isExiting() || !local.hasProcesses();
+    /**
+     * Returns whether the server can no longer serve, write or send WAL, and cannot be started externally as a primary.
+     * Its processes may still be exiting.
+     */
+    public boolean hasStoppedAsStandby() {
+        return (local.isExiting() || !local.hasProcesses()) && (isMarkedAsStandby() || !hasData());
     }
 
     /**

@@ -42,8 +42,8 @@ public final class GracefulShutdown {
      * Stops a primary for a switchover. It keeps serving for as long as its checkpoint takes.
      *
      * @param lease the remaining lease, if the server has one; in that case the standbys may lack acknowledged commits
-     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
-     *     or if its processes cannot be signaled or killed
+     * @throws PostgresException if its processes cannot be signaled or killed, or if the standby's files cannot be
+     *     written. In the last case the server has stopped, but may start as a primary if it is started externally
      * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
      *     the shutdown, which then continues
      */
@@ -65,8 +65,8 @@ public final class GracefulShutdown {
     /**
      * Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it.
      *
-     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
-     *     or if its processes cannot be signaled or killed
+     * @throws PostgresException if its processes cannot be signaled or killed, or if the standby's files cannot be
+     *     written. In the last case the server has stopped, but may start as a primary if it is started externally
      * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
      *     the shutdown, which then continues
      */
@@ -99,13 +99,16 @@ public final class GracefulShutdown {
         if (mode != ShutdownMode.IMMEDIATE) {
             local.awaitArchiver();
         }
-        local.markAsStandby();
-        if (local.dataDirectory().exists()) {
-            // The server is not reloaded before it stops. If it is reloaded externally, no standby can acknowledge its
-            // commits.
-            local.configure(local.standbySettings(Optional.empty()), false);
+        try {
+            local.markAsStandby();
+            if (local.dataDirectory().exists()) {
+                // The server is not reloaded before it stops. If it is reloaded externally, no standby can acknowledge
+                // its commits.
+                local.configure(local.standbySettings(Optional.empty()), false);
+            }
+        } finally {
+            local.stop(mode); // A full or read-only disk must not keep a primary running.
         }
-        local.stop(mode);
     }
 
     /**

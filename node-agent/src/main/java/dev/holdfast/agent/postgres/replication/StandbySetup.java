@@ -371,8 +371,11 @@ public final class StandbySetup {
                                 || !local.awaitObservation().inRecovery()));
         if (mayBePrimary) {
             local.awaitArchiver();
-            data.createStandbySignal();
-            local.stop(Postmaster.ShutdownMode.FAST);
+            try {
+                data.createStandbySignal();
+            } finally {
+                local.stop(Postmaster.ShutdownMode.FAST); // A full or read-only disk must not keep a primary running.
+            }
         }
     }
 
