@@ -115,7 +115,7 @@ final class ArchiveScripts {
                     location.name() == RepositoryName.FIRST && read(location).isEmpty();
             ids.add(isPending && !previous.isEmpty() ? previous.getFirst() : idOf(location));
         }
-        if (previous.isEmpty() && ids.stream().noneMatch(id -> Files.exists(directory.resolve("archive-" + id)))) {
+        if (previous.isEmpty() && ids.stream().allMatch(id -> Files.notExists(directory.resolve("archive-" + id)))) {
             return;
         }
         update("repositories", String.join("\n", ids.stream().distinct().toList()) + "\n");
@@ -126,7 +126,7 @@ final class ArchiveScripts {
 
     /** Deletes all files, which contain the secrets of the repositories. */
     synchronized void delete() throws IOException {
-        if (Files.isDirectory(directory)) {
+        if (FileTree.exists(directory)) {
             deleteExcept("{archive*,restore*,repositories}", List.of());
         }
     }

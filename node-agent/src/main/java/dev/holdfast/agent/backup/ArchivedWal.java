@@ -49,7 +49,7 @@ final class ArchivedWal implements AutoCloseable {
 
     /** Deletes the directories that an earlier agent process left behind. */
     static void deleteLeftovers(Path backupDirectory) throws IOException {
-        if (Files.isDirectory(backupDirectory)) {
+        if (FileTree.exists(backupDirectory)) {
             try (var leftovers = Files.newDirectoryStream(backupDirectory, PREFIX + "*")) {
                 for (Path leftover : leftovers) {
                     FileTree.delete(leftover);

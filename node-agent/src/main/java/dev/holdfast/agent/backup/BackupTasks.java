@@ -262,7 +262,7 @@ final class BackupTasks implements JobRunner {
         Repository repository = repositories.open(chosen.location());
         RecoveryPlanner planner = new RecoveryPlanner(chosen.catalog(), history);
         RecoveryPlan plan = chosen.plan();
-        if (!local.dataDirectory().exists()) {
+        if (!local.dataDirectory().mayExist()) {
             // They may be left from a time when the node belonged to the source.
             archive.deleteScripts();
         }
@@ -461,7 +461,7 @@ final class BackupTasks implements JobRunner {
     }
 
     private boolean hasNewTimeline() throws PostgresException {
-        if (!local.dataDirectory().exists()) {
+        if (!local.dataDirectory().mayExist()) {
             return false;
         }
         WalDirectory wal = local.walDirectory();

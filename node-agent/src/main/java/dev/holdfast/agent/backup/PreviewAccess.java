@@ -49,7 +49,7 @@ final class PreviewAccess {
         this.settings = local.settings();
         this.binaries = binaries;
         this.server = server;
-        this.data = local.dataDirectory().exists() ? settings.data() : server.data();
+        this.data = local.dataDirectory().mayExist() ? settings.data() : server.data();
         this.configuration = settings.configuration().orElse(data);
         this.declared = new HashMap<>(settings.parameters());
         this.declared.putAll(clusterParameters);

@@ -4,6 +4,7 @@ import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.WalFiles;
 import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -131,7 +132,7 @@ final class Recovery {
                     + local.settings().node() + " runs version " + binaries.majorVersion());
         }
         Path autoConfiguration = server.data().resolve(SettingOverrides.FILE);
-        if (Files.exists(autoConfiguration)) {
+        if (FileTree.exists(autoConfiguration)) {
             new SettingOverrides(new DataDirectory(server.data(), server.data())).removeRecoverySettings();
             Files.move(autoConfiguration, server.directory().resolve(SettingOverrides.FILE));
         }
@@ -238,7 +239,7 @@ final class Recovery {
     /** Puts back the {@code ALTER SYSTEM} settings of the backup, once the isolated server is no longer needed. */
     void restoreAutoConfiguration() throws IOException {
         Path saved = server.directory().resolve(SettingOverrides.FILE);
-        if (Files.exists(saved)) {
+        if (FileTree.exists(saved)) {
             DurableFile.rename(saved, server.data().resolve(SettingOverrides.FILE));
         }
     }

@@ -230,7 +230,7 @@ final class RestorePreview {
 
     private void stopServer() throws PostgresException, InterruptedException {
         server.kill();
-        if (Files.exists(staged.previewMarker())) {
+        if (!Files.notExists(staged.previewMarker())) {
             changeMode("u+w");
             try {
                 // The server could not delete it, and its status would be taken for that of the next one.
@@ -243,7 +243,7 @@ final class RestorePreview {
 
     private void changeMode(String mode) throws PostgresException, InterruptedException {
         List<String> directories = Stream.of(server.data(), server.data().resolve("pg_replslot"))
-                .filter(Files::isDirectory)
+                .filter(directory -> !Files.notExists(directory))
                 .map(Path::toString)
                 .toList();
         if (!directories.isEmpty()) {

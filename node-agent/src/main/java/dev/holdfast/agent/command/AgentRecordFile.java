@@ -1,6 +1,7 @@
 package dev.holdfast.agent.command;
 
 import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.json.DocumentRewriter;
 import dev.holdfast.api.json.HoldfastJson;
@@ -51,7 +52,7 @@ public final class AgentRecordFile implements AgentRecordStore {
      */
     @Override
     public AgentRecord load() throws IOException {
-        if (!Files.exists(file)) {
+        if (!FileTree.exists(file)) {
             return empty;
         }
         try {

@@ -20,7 +20,7 @@ public final class StateDirectory {
      */
     public static void initialize(Path directory) throws IOException {
         Path marker = directory.resolve("format");
-        if (Files.exists(marker)) {
+        if (FileTree.exists(marker)) {
             String found = Files.readString(marker).strip();
             if (!found.equals(FORMAT)) {
                 throw incompatible(directory, found);

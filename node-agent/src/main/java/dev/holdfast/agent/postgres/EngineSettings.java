@@ -89,7 +89,7 @@ public record EngineSettings(
     /** Returns the command that reads the cluster's backup repository if it has one, or else the configured command. */
     public Optional<String> effectiveRestoreCommand() {
         Path script = backupDirectory().resolve("restore");
-        return Files.exists(script) ? Optional.of(restoreCommandOf(script)) : restoreCommand;
+        return Files.notExists(script) ? restoreCommand : Optional.of(restoreCommandOf(script));
     }
 
     /**

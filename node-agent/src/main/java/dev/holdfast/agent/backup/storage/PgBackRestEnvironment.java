@@ -1,6 +1,7 @@
 package dev.holdfast.agent.backup.storage;
 
 import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.model.backup.AzureContainer;
@@ -45,7 +46,7 @@ final class PgBackRestEnvironment {
     }
 
     static synchronized void deleteFiles(EngineSettings settings) throws IOException {
-        if (Files.isDirectory(settings.backupDirectory())) {
+        if (FileTree.exists(settings.backupDirectory())) {
             try (DirectoryStream<Path> files =
                     Files.newDirectoryStream(settings.backupDirectory(), "{ca-*.pem,gcs-*.json}")) {
                 for (Path file : files) {

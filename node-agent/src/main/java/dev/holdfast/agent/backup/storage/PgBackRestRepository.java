@@ -443,7 +443,7 @@ final class PgBackRestRepository implements Repository {
         List<String> created = backupDirectories().stream()
                 .filter(name -> !earlier.contains(name))
                 .toList();
-        boolean demoted = new DataDirectory(settings.data(), settings.data()).hasStandbySignal();
+        boolean demoted = new DataDirectory(settings.data(), settings.data()).mayHaveStandbySignal();
         if (!demoted && created.size() == 1 && !listedLabels().contains(created.getFirst())) {
             String directory = backupPath() + "/" + created.getFirst();
             if (query("repo-ls", directory).lines().noneMatch("backup.manifest"::equals)) {

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup.storage;
 
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Opens repositories. Only the declared engine is used, whichever programs are installed. */
 public final class Repositories {
@@ -48,8 +48,9 @@ public final class Repositories {
      * Opens the repository without reading it.
      *
      * @throws IOException never at present; a directory that cannot be created causes a {@link PostgresException}
-     * @throws PostgresException if its directory does not exist or was written by the other engine, if pgBackRest is
-     *     declared but missing or too old, or if the node's directory for archiving scripts cannot be created
+     * @throws PostgresException if its directory is missing, unreadable or was written by the other engine, if
+     *     pgBackRest is declared but missing or too old, or if the node's directory for archiving scripts cannot be
+     *     created
      * @throws InterruptedException if interrupted while the versions of pgBackRest and PostgreSQL are determined
      */
     public Repository open(BackupLocation location) throws IOException, PostgresException, InterruptedException {
@@ -77,13 +78,17 @@ public final class Repositories {
     /** To the other engine, the directory would look like an empty repository. */
     private static void requireEngine(BackupLocation location, Path directory) throws PostgresException {
         List<BackupEngine> writers = new ArrayList<>();
-        if (Files.exists(
-                directory.resolve("basebackup").resolve(location.cluster().value()))) {
-            writers.add(BackupEngine.BUILT_IN);
-        }
-        if (Stream.of("backup", "archive")
-                .anyMatch(name -> Files.exists(directory.resolve(name).resolve(location.stanza())))) {
-            writers.add(BackupEngine.PGBACKREST);
+        try {
+            if (FileTree.exists(
+                    directory.resolve("basebackup", location.cluster().value()))) {
+                writers.add(BackupEngine.BUILT_IN);
+            }
+            if (FileTree.exists(directory.resolve("backup", location.stanza()))
+                    || FileTree.exists(directory.resolve("archive", location.stanza()))) {
+                writers.add(BackupEngine.PGBACKREST);
+            }
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read the " + location + ": " + e, e);
         }
         BackupEngine declared = location.settings().engine();
         if (!writers.isEmpty() && !writers.contains(declared)) {

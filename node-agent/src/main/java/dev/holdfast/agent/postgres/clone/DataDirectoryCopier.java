@@ -14,7 +14,6 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.SlotName;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -163,7 +162,7 @@ public final class DataDirectoryCopier {
             Path stagingWal = swap.stagingDirectory().resolve("pg_wal");
             Path copied = swap.stagingDirectory().resolve("pg_wal.copied");
             // After an interruption, the target may already hold the only complete copy of the new WAL.
-            if (Files.isDirectory(stagingWal, LinkOption.NOFOLLOW_LINKS)) {
+            if (!FileTree.isSymbolicLink(stagingWal) && FileTree.exists(stagingWal)) {
                 try (Stream<Path> entries = Files.list(target.get())) {
                     for (Path entry :
                             entries.filter(path -> !path.endsWith("lost+found")).toList()) {
@@ -173,7 +172,7 @@ public final class DataDirectoryCopier {
                 copyDurably(stagingWal, target.get());
                 DurableFile.rename(stagingWal, copied);
             }
-            if (!Files.isSymbolicLink(stagingWal)) {
+            if (!FileTree.isSymbolicLink(stagingWal)) {
                 binaries.runSystemCommand(
                         List.of("ln", "-s", target.get().toString(), stagingWal.toString()), timeouts.call());
             }
@@ -189,7 +188,7 @@ public final class DataDirectoryCopier {
             throws IOException, PostgresException, InterruptedException {
         Path link = settings.data().resolve("pg_wal");
         Path saved = settings.data().resolve("pg_wal.saved");
-        if (Files.isSymbolicLink(link)) {
+        if (FileTree.isSymbolicLink(link)) {
             if (!marker.isSet()) {
                 FileTree.delete(saved);
                 try {
@@ -203,7 +202,7 @@ public final class DataDirectoryCopier {
             // The old data must not point at the new WAL.
             Files.delete(link);
         }
-        if (Files.exists(saved) && Files.notExists(link)) {
+        if (FileTree.exists(saved) && !FileTree.exists(link)) {
             DurableFile.rename(saved, link);
         }
     }
@@ -218,10 +217,10 @@ public final class DataDirectoryCopier {
     /** Replaces a {@code pg_wal} link with a copy, or pg_rewind would modify WAL that must be retained. */
     private void copyLinkedWal() throws PostgresException, InterruptedException {
         Path wal = swap.stagingDirectory().resolve("pg_wal");
-        if (!Files.isSymbolicLink(wal)) {
-            return;
-        }
         try {
+            if (!FileTree.isSymbolicLink(wal)) {
+                return;
+            }
             Files.delete(wal);
         } catch (IOException e) {
             throw new PostgresException("Cannot delete the link " + wal + ": " + e.getMessage(), e);

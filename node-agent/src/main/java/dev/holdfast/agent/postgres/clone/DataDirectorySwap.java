@@ -175,8 +175,8 @@ public final class DataDirectorySwap {
     public void recover() throws PostgresException {
         try {
             if (FileTree.isAbsentOrEmpty(data)) {
-                Optional<Path> last = newestRetained().filter(retained -> Files.exists(retained.resolve("PG_VERSION")));
-                if (last.isPresent()) {
+                Optional<Path> last = newestRetained();
+                if (last.isPresent() && FileTree.exists(last.get().resolve("PG_VERSION"))) {
                     Files.deleteIfExists(data);
                     DurableFile.rename(last.get(), data);
                 }

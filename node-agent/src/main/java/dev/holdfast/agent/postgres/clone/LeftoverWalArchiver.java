@@ -309,7 +309,7 @@ public final class LeftoverWalArchiver {
             return filesWithStatus(data, DONE_SUFFIX).stream()
                     .filter(file -> SEGMENT.matcher(file).matches())
                     .filter(file -> WalDirectory.timelineOf(file) < timeline)
-                    .filter(file -> Files.exists(walDirectory(data).resolve(file)))
+                    .filter(file -> !Files.notExists(walDirectory(data).resolve(file)))
                     .sorted(Comparator.comparing((String file) -> file.substring(TIMELINE_DIGITS))
                             .thenComparing(Comparator.naturalOrder())
                             .reversed())

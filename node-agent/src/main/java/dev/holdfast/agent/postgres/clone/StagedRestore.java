@@ -149,7 +149,7 @@ public final class StagedRestore {
         EngineSettings settings = local.settings();
         DataDirectory restored =
                 new DataDirectory(copy, settings.configuration().orElse(copy));
-        if (local.dataDirectory().exists()) {
+        if (local.dataDirectory().mayExist()) {
             restored.copyUserConfigurationFrom(
                     local.unusableDataMarker().savedDirectory().orElse(settings.data()));
         }

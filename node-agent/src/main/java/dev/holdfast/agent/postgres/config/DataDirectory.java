@@ -70,8 +70,14 @@ public final class DataDirectory {
         return configuration.resolve(ManagedSettings.FILE);
     }
 
+    /** Returns whether the directory is known to hold a database. */
     public boolean exists() {
         return Files.exists(path.resolve("PG_VERSION"));
+    }
+
+    /** Returns whether the directory holds a database, or that cannot be ruled out because it is unreadable. */
+    public boolean mayExist() {
+        return !Files.notExists(path.resolve("PG_VERSION"));
     }
 
     /**
@@ -97,6 +103,11 @@ public final class DataDirectory {
 
     public boolean hasStandbySignal() {
         return Files.exists(path.resolve(STANDBY_SIGNAL));
+    }
+
+    /** Returns whether {@code standby.signal} exists, or that cannot be ruled out. */
+    public boolean mayHaveStandbySignal() {
+        return !Files.notExists(path.resolve(STANDBY_SIGNAL));
     }
 
     /**
@@ -295,7 +306,7 @@ public final class DataDirectory {
     public void copyUserConfigurationFrom(Path other) throws PostgresException {
         runFileOperation("copy the configuration files from " + other, () -> {
             for (String name : USER_CONFIGURATION_FILES) {
-                if (Files.exists(other.resolve(name))) {
+                if (FileTree.exists(other.resolve(name))) {
                     Files.copy(other.resolve(name), path.resolve(name), StandardCopyOption.REPLACE_EXISTING);
                     DurableFile.copyOwner(path, path.resolve(name));
                     try (FileChannel copy = FileChannel.open(path.resolve(name))) {
@@ -328,7 +339,7 @@ public final class DataDirectory {
         if (majorVersion() >= FIRST_VERSION_WITH_ARCHIVE_LIBRARY) {
             disabled.put("archive_library", "");
         }
-        if (Files.exists(path.resolve(SettingOverrides.FILE))) {
+        if (!Files.notExists(path.resolve(SettingOverrides.FILE))) {
             new SettingOverrides(this).remove(List.copyOf(disabled.keySet()));
         }
         if (hasInheritedFiles) {
@@ -420,7 +431,7 @@ public final class DataDirectory {
         Path file = path.resolve(CLONED_BY);
         return runFileOperation("read " + file, () -> {
             String[] fields =
-                    Files.exists(file) ? Files.readString(file).strip().split(" ", -1) : new String[0];
+                    FileTree.exists(file) ? Files.readString(file).strip().split(" ", -1) : new String[0];
             return fields.length == CLONED_BY_FIELDS && fields[0].equals(node.value())
                     ? Optional.of(new FencingToken(Long.parseLong(fields[1]), Long.parseLong(fields[2])))
                     : Optional.empty();

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.config;
 
 import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,7 @@ public final class SettingOverrides {
 
     /** Maps each byte to one character, which preserves values in any encoding. */
     private static List<String> readLines(Path file) throws IOException {
-        return Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
+        return FileTree.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
     }
 
     /** Names are case-insensitive, and the equals sign is optional. */

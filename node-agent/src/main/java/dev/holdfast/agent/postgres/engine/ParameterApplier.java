@@ -174,7 +174,7 @@ final class ParameterApplier {
 
     /** Runs {@code postgres -C}, which parses the parameters like the server but accepts no connections. */
     private void validate(Map<String, String> desired) throws PostgresException, InterruptedException {
-        if (!local.dataDirectory().exists()) {
+        if (!local.dataDirectory().mayExist()) {
             return;
         }
         List<String> arguments =

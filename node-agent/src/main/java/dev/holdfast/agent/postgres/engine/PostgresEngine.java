@@ -447,7 +447,7 @@ public final class PostgresEngine {
      */
     public boolean isFenced() throws PostgresException {
         return !local.hasProcesses()
-                && (!hasData()
+                && (!local.dataDirectory().mayExist()
                         || (local.dataDirectory().hasStandbySignal()
                                 && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()))));
     }
@@ -828,7 +828,8 @@ public final class PostgresEngine {
      * Its processes may still be exiting.
      */
     public boolean hasStoppedAsStandby() {
-        return (local.isExiting() || !local.hasProcesses()) && (isMarkedAsStandby() || !hasData());
+        return (local.isExiting() || !local.hasProcesses())
+                && (isMarkedAsStandby() || !local.dataDirectory().mayExist());
     }
 
     /**

@@ -101,7 +101,7 @@ public final class GracefulShutdown {
         }
         try {
             local.markAsStandby();
-            if (local.dataDirectory().exists()) {
+            if (local.dataDirectory().mayExist()) {
                 // The server is not reloaded before it stops. If it is reloaded externally, no standby can acknowledge
                 // its commits.
                 local.configure(local.standbySettings(Optional.empty()), false);

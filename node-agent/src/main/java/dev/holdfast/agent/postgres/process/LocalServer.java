@@ -660,7 +660,7 @@ public final class LocalServer {
      * @throws PostgresException if there is a data directory, and its {@code standby.signal} cannot be written
      */
     public void markAsStandby() throws PostgresException {
-        if (data.exists()) {
+        if (data.mayExist()) {
             data.createStandbySignal();
         }
     }
@@ -713,6 +713,6 @@ public final class LocalServer {
      * @throws PostgresException if the file that holds the token is unreadable or malformed
      */
     public Optional<FencingToken> clonedBy() throws PostgresException {
-        return data.exists() ? data.clonedBy(settings.node()) : Optional.empty();
+        return data.mayExist() ? data.clonedBy(settings.node()) : Optional.empty();
     }
 }

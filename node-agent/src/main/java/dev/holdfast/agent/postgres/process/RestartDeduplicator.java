@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.process;
 
 import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class RestartDeduplicator {
 
     private Optional<RestartRecord> load() throws PostgresException {
         try {
-            if (!Files.exists(file)) {
+            if (!FileTree.exists(file)) {
                 return Optional.empty();
             }
             List<String> lines = Files.readAllLines(file);
@@ -73,7 +74,7 @@ public final class RestartDeduplicator {
     /** Reads the PID and start time from {@code postmaster.pid}, so that an unresponsive server can be restarted. */
     private String currentRunId() throws PostgresException {
         try {
-            if (!Files.exists(pidFile)) {
+            if (!FileTree.exists(pidFile)) {
                 return NOT_RUNNING;
             }
             List<String> lines = Files.readAllLines(pidFile);

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.process;
 
 import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
 import java.io.IOException;
@@ -23,8 +24,17 @@ public final class UnusableDataMarker {
         this.data = settings.data();
     }
 
-    public boolean isSet() {
-        return Files.exists(file);
+    /**
+     * Returns whether the data is marked as unusable.
+     *
+     * @throws PostgresException if that cannot be determined. The data must be neither used nor replaced then
+     */
+    public boolean isSet() throws PostgresException {
+        try {
+            return FileTree.exists(file);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -70,7 +80,7 @@ public final class UnusableDataMarker {
         }
         Path link = data.resolve("pg_wal");
         try {
-            return Files.isSymbolicLink(link) && Files.isDirectory(link)
+            return FileTree.isSymbolicLink(link) && FileTree.exists(link)
                     ? Optional.of(link.toRealPath())
                     : Optional.empty();
         } catch (IOException e) {
@@ -89,12 +99,12 @@ public final class UnusableDataMarker {
 
     private Optional<Path> readRecordedPath(int line) throws PostgresException {
         try {
-            return Files.readAllLines(file).stream()
+            Optional<Path> recorded = Files.readAllLines(file).stream()
                     .skip(line)
                     .findFirst()
                     .filter(path -> !path.isEmpty())
-                    .map(Path::of)
-                    .filter(Files::isDirectory);
+                    .map(Path::of);
+            return recorded.isPresent() && FileTree.exists(recorded.get()) ? recorded : Optional.empty();
         } catch (IOException e) {
             throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
         }

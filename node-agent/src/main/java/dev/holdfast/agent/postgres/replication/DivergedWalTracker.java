@@ -47,7 +47,7 @@ public final class DivergedWalTracker {
      */
     Optional<Extent> measure(PostgresClient source, ServerObservation primary, FencingToken token)
             throws PostgresException {
-        if (!local.dataDirectory().exists()
+        if (!local.dataDirectory().mayExist()
                 || local.isRunning()
                 || local.unusableDataMarker().isSet()) {
             return Optional.empty();

@@ -454,7 +454,7 @@ public final class StandbySetup {
                 swap.stagingDirectory(), settings.configuration().orElse(swap.stagingDirectory()));
         // An unfinished rewind may have replaced the node's own files with the primary's.
         Optional<Path> saved = local.unusableDataMarker().savedDirectory();
-        if (local.dataDirectory().exists()) {
+        if (local.dataDirectory().mayExist()) {
             staging.copyUserConfigurationFrom(saved.orElse(settings.data()));
         }
         staging.createStandbySignal();

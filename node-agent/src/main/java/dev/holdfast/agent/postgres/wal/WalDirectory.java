@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.wal;
 
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.Timeline;
@@ -101,7 +102,7 @@ public final class WalDirectory {
         }
         Path file = directory.resolve(TimelineHistory.fileName(timeline));
         try {
-            return Files.exists(file)
+            return FileTree.exists(file)
                     ? Optional.of(TimelineHistory.parse(timeline, Files.readString(file)))
                     : Optional.empty();
         } catch (IOException e) {
