@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.process.UnprivilegedUser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -222,7 +223,7 @@ public final class PostgresBinaries {
                 killTree(process); // Also when this thread is interrupted.
             }
             int exitCode = process.exitValue();
-            return new ProcessResult(exitCode, exitCode == 0 ? Files.readString(outputFile) : outputTail(outputFile));
+            return new ProcessResult(exitCode, exitCode == 0 ? readOutput(outputFile) : outputTail(outputFile));
         } catch (IOException e) {
             throw new PostgresException("Cannot run " + name + ": " + e.getMessage(), e);
         } finally {
@@ -254,8 +255,13 @@ public final class PostgresBinaries {
         }
     }
 
+    /** Replaces bytes that are not UTF-8, because a program writes in the encoding of its locale or its database. */
+    private static String readOutput(Path outputFile) throws IOException {
+        return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8);
+    }
+
     private static String outputTail(Path outputFile) throws IOException {
-        String text = Files.readString(outputFile).strip();
+        String text = readOutput(outputFile).strip();
         return text.length() <= MAX_QUOTED ? text : "…" + text.substring(text.length() - MAX_QUOTED);
     }
 

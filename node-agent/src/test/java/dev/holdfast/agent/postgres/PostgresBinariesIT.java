@@ -7,6 +7,8 @@ import dev.holdfast.agent.process.UnprivilegedUser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,18 @@ class PostgresBinariesIT {
         assertThatThrownBy(() -> version("19devel"))
                 .isInstanceOf(PostgresException.class)
                 .hasMessageEndingWith("has version 19");
+    }
+
+    @Test
+    void acceptsOutputThatIsNotUtf8() throws Exception {
+        PostgresBinaries binaries = new PostgresBinaries(directory, new UnprivilegedUser(directory, Optional.empty()));
+        String print = "printf 'gr\\366sser'";
+        Duration timeout = Duration.ofSeconds(60);
+
+        assertThat(binaries.runSystemCommand(List.of("sh", "-c", print), timeout))
+                .isEqualTo("gr\uFFFDsser");
+        assertThatThrownBy(() -> binaries.runSystemCommand(List.of("sh", "-c", print + "; exit 1"), timeout))
+                .hasMessageEndingWith("failed: gr\uFFFDsser");
     }
 
     private int version(String reported) throws Exception {

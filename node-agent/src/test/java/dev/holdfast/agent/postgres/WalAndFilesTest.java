@@ -23,6 +23,7 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,16 @@ class WalAndFilesTest {
         assertThat(history.forkLsn()).contains(Lsn.parse("0/5000000"));
         assertThat(history.switchPoint(7)).isEmpty();
         assertThat(TimelineHistory.fileName(0x1A)).isEqualTo("0000001A.history");
+    }
+
+    @Test
+    void readsTimelineHistoryThatIsNotUtf8() throws Exception {
+        Files.writeString(
+                Files.createDirectory(directory.resolve("pg_wal")).resolve("00000002.history"),
+                "1\t0/3000100\tat restore point \"größer\"\n",
+                StandardCharsets.ISO_8859_1);
+
+        assertThat(new WalDirectory(directory).forkLsn(2)).contains(Lsn.parse("0/3000100"));
     }
 
     @Test

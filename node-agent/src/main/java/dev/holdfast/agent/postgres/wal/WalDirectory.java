@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -102,8 +103,10 @@ public final class WalDirectory {
         }
         Path file = directory.resolve(TimelineHistory.fileName(timeline));
         try {
+            // The file can name a restore point, in the encoding of any database.
             return FileTree.exists(file)
-                    ? Optional.of(TimelineHistory.parse(timeline, Files.readString(file)))
+                    ? Optional.of(TimelineHistory.parse(
+                            timeline, new String(Files.readAllBytes(file), StandardCharsets.UTF_8)))
                     : Optional.empty();
         } catch (IOException e) {
             throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
