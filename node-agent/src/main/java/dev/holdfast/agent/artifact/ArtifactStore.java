@@ -1,6 +1,7 @@
 package dev.holdfast.agent.artifact;
 
 import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.model.deployment.Artifact;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Caches artifacts by digest, in files that instances share. A file with its final name is complete. */
 public final class ArtifactStore {
@@ -109,9 +109,7 @@ public final class ArtifactStore {
     }
 
     private List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        }
+        return FileTree.list(directory);
     }
 
     private static String fileName(Path file) {

@@ -7,7 +7,6 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.postgres.Digest;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The files through which PostgreSQL archives and fetches WAL. Thread-safe.
@@ -138,8 +136,10 @@ final class ArchiveScripts {
 
     /** Returns the names of the WAL files that the repository has, and that wait only for the other one. */
     List<String> archivedAhead(BackupLocation location) throws IOException {
-        try (Stream<Path> files = Files.list(file("archive", location, ".ahead"))) {
-            return files.map(file -> String.valueOf(file.getFileName())).toList();
+        try {
+            return FileTree.list(file("archive", location, ".ahead")).stream()
+                    .map(file -> String.valueOf(file.getFileName()))
+                    .toList();
         } catch (NoSuchFileException _) {
             return List.of();
         }
@@ -156,16 +156,14 @@ final class ArchiveScripts {
     }
 
     private void deleteExcept(String glob, List<String> ids) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
-            for (Path file : files) {
-                if (ids.stream().anyMatch(String.valueOf(file.getFileName())::contains)) {
-                    continue;
-                }
-                if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                    FileTree.delete(file);
-                } else {
-                    DurableFile.delete(file);
-                }
+        for (Path file : FileTree.list(directory, glob)) {
+            if (ids.stream().anyMatch(String.valueOf(file.getFileName())::contains)) {
+                continue;
+            }
+            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                FileTree.delete(file);
+            } else {
+                DurableFile.delete(file);
             }
         }
     }

@@ -50,10 +50,8 @@ final class ArchivedWal implements AutoCloseable {
     /** Deletes the directories that an earlier agent process left behind. */
     static void deleteLeftovers(Path backupDirectory) throws IOException {
         if (FileTree.exists(backupDirectory)) {
-            try (var leftovers = Files.newDirectoryStream(backupDirectory, PREFIX + "*")) {
-                for (Path leftover : leftovers) {
-                    FileTree.delete(leftover);
-                }
+            for (Path leftover : FileTree.list(backupDirectory, PREFIX + "*")) {
+                FileTree.delete(leftover);
             }
         }
     }

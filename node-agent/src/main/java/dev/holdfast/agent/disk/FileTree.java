@@ -1,12 +1,15 @@
 package dev.holdfast.agent.disk;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,8 +49,8 @@ public final class FileTree {
     /**
      * Deletes the directory recursively, if it exists. Symbolic links are deleted, not followed.
      *
-     * @throws IOException if an entry cannot be deleted, which leaves a part of the tree
-     * @throws java.io.UncheckedIOException if a subdirectory cannot be listed, in which case nothing is deleted
+     * @throws IOException if a part of the tree cannot be read, in which case nothing is deleted, or if an entry cannot
+     *     be deleted, which leaves a part of the tree
      */
     public static void delete(Path directory) throws IOException {
         if (!exists(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -57,7 +60,34 @@ public final class FileTree {
             for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
             }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
+    }
+
+    /**
+     * Returns the entries of the directory, in no particular order.
+     *
+     * @throws IOException if it cannot be opened or read. {@link Files#list} throws an unchecked exception for the latter
+     */
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /**
+     * Returns the entries of the directory whose names match the glob, in no particular order.
+     *
+     * @throws IOException if it cannot be opened or read
+     */
+    public static List<Path> list(Path directory, String glob) throws IOException {
+        PathMatcher matcher = directory.getFileSystem().getPathMatcher("glob:" + glob);
+        return list(directory).stream()
+                .filter(entry -> matcher.matches(entry.getFileName()))
+                .toList();
     }
 
     /**
@@ -66,11 +96,6 @@ public final class FileTree {
      * @throws IOException if it cannot be read, or is a link whose target is missing
      */
     public static boolean isAbsentOrEmpty(Path directory) throws IOException {
-        if (Files.notExists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            return true;
-        }
-        try (Stream<Path> content = Files.list(directory)) {
-            return content.findAny().isEmpty();
-        }
+        return !exists(directory, LinkOption.NOFOLLOW_LINKS) || list(directory).isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.instance;
 
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.process.OutputFile;
 import dev.holdfast.agent.process.ProcessGroup;
 import dev.holdfast.api.host.InstanceReport;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,13 +56,11 @@ public final class InstanceManager implements AutoCloseable {
         this.context = context;
         this.stopWithAgent = stopWithAgent;
         Files.createDirectories(directory);
-        try (Stream<Path> found = Files.list(directory)) {
-            for (Path each : found.toList()) {
-                if (Files.isRegularFile(each)) {
-                    log.warn("Ignoring {}, which is not the directory of an instance", each);
-                } else {
-                    adopt(new InstanceDirectory(each));
-                }
+        for (Path each : FileTree.list(directory)) {
+            if (Files.isRegularFile(each)) {
+                log.warn("Ignoring {}, which is not the directory of an instance", each);
+            } else {
+                adopt(new InstanceDirectory(each));
             }
         }
     }

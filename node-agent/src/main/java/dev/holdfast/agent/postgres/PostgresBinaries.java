@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres;
 
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.process.UnprivilegedUser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Runs the binaries of one PostgreSQL version. Only {@code postgres} and {@code initdb} are required. */
 public final class PostgresBinaries {
@@ -72,11 +72,10 @@ public final class PostgresBinaries {
         NavigableMap<Integer, Path> found = new TreeMap<>();
         for (Path location : STANDARD_LOCATIONS) {
             if (Files.isDirectory(location)) {
-                try (Stream<Path> versions = Files.list(location)) {
-                    versions.filter(version -> directoryVersion(version) > 0)
-                            .filter(version -> Files.isExecutable(version.resolve("bin/postgres")))
-                            .forEach(version -> found.put(directoryVersion(version), version.resolve("bin")));
-                }
+                FileTree.list(location).stream()
+                        .filter(version -> directoryVersion(version) > 0)
+                        .filter(version -> Files.isExecutable(version.resolve("bin/postgres")))
+                        .forEach(version -> found.put(directoryVersion(version), version.resolve("bin")));
             }
         }
         return Optional.ofNullable(found.lastEntry()).map(Map.Entry::getValue);

@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -369,6 +370,8 @@ final class DirectoryRepository implements Repository {
                 lines.write(
                         (isDirectory ? DIRECTORY : Checksums.of(path, ALGORITHM)) + " " + data.relativize(path) + "\n");
             }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
         DurableFile.copyOwner(data, manifest);
         return size;
@@ -511,11 +514,10 @@ final class DirectoryRepository implements Repository {
     }
 
     private static List<String> names(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.map(entry -> String.valueOf(entry.getFileName()))
-                    .sorted()
-                    .toList();
-        }
+        return FileTree.list(directory).stream()
+                .map(entry -> String.valueOf(entry.getFileName()))
+                .sorted()
+                .toList();
     }
 
     private static <T> T read(Path file, Class<T> type) throws IOException {

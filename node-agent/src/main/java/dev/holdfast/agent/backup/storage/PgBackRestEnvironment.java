@@ -12,7 +12,6 @@ import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.model.postgres.Digest;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -47,11 +46,8 @@ final class PgBackRestEnvironment {
 
     static synchronized void deleteFiles(EngineSettings settings) throws IOException {
         if (FileTree.exists(settings.backupDirectory())) {
-            try (DirectoryStream<Path> files =
-                    Files.newDirectoryStream(settings.backupDirectory(), "{ca-*.pem,gcs-*.json}")) {
-                for (Path file : files) {
-                    DurableFile.delete(file);
-                }
+            for (Path file : FileTree.list(settings.backupDirectory(), "{ca-*.pem,gcs-*.json}")) {
+                DurableFile.delete(file);
             }
         }
     }

@@ -163,11 +163,10 @@ public final class DataDirectoryCopier {
             Path copied = swap.stagingDirectory().resolve("pg_wal.copied");
             // After an interruption, the target may already hold the only complete copy of the new WAL.
             if (!FileTree.isSymbolicLink(stagingWal) && FileTree.exists(stagingWal)) {
-                try (Stream<Path> entries = Files.list(target.get())) {
-                    for (Path entry :
-                            entries.filter(path -> !path.endsWith("lost+found")).toList()) {
-                        FileTree.delete(entry);
-                    }
+                for (Path entry : FileTree.list(target.get()).stream()
+                        .filter(path -> !path.endsWith("lost+found"))
+                        .toList()) {
+                    FileTree.delete(entry);
                 }
                 copyDurably(stagingWal, target.get());
                 DurableFile.rename(stagingWal, copied);

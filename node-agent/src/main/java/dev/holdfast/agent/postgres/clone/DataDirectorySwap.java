@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Replaces the data directory with a staging copy, and retains the old directory under a timestamped name. A crash
@@ -218,8 +217,9 @@ public final class DataDirectorySwap {
      * @throws PostgresException if the parent of the data directory cannot be listed
      */
     public List<Path> retainedDirectories() throws PostgresException {
-        try (Stream<Path> siblings = Files.list(parentDirectory())) {
-            return siblings.filter(path -> retainedSince(path).isPresent())
+        try {
+            return FileTree.list(parentDirectory()).stream()
+                    .filter(path -> retainedSince(path).isPresent())
                     .sorted(Comparator.comparing(path -> retainedSince(path).orElse(Instant.EPOCH)))
                     .toList();
         } catch (IOException e) {

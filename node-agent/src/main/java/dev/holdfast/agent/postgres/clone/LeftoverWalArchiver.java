@@ -462,8 +462,9 @@ public final class LeftoverWalArchiver {
     /** Returns the WAL files that have this archive status, oldest first. */
     private static List<String> filesWithStatus(Path data, String suffix) throws PostgresException {
         Path statusDirectory = archiveStatusDirectory(data);
-        try (Stream<Path> files = Files.list(statusDirectory)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
+        try {
+            return FileTree.list(statusDirectory).stream()
+                    .map(file -> String.valueOf(file.getFileName()))
                     .filter(name ->
                             name.endsWith(suffix) && WAL_FILE.matcher(name).matches())
                     .map(name -> name.substring(0, name.length() - suffix.length()))

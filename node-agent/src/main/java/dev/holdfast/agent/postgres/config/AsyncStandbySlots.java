@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.config;
 
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.postgres.SlotName;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * Selects {@code synchronized_standby_slots} for a primary without synchronous standbys. Consumers of failover slots wait
@@ -70,8 +70,9 @@ public final class AsyncStandbySlots {
         if (initialized || Files.notExists(slotDirectory)) {
             return;
         }
-        try (Stream<Path> slots = Files.list(slotDirectory)) {
-            slots.map(slot -> String.valueOf(slot.getFileName()))
+        try {
+            FileTree.list(slotDirectory).stream()
+                    .map(slot -> String.valueOf(slot.getFileName()))
                     .filter(name -> name.matches(SlotName.PATTERN))
                     .forEach(name -> listed.put(name, OptionalLong.empty()));
         } catch (IOException e) {

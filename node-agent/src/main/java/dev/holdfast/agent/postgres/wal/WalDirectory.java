@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads the files in {@code pg_wal}. Works whether or not the server is running. */
 public final class WalDirectory {
@@ -343,8 +342,9 @@ public final class WalDirectory {
 
     /** Returns the segment names, oldest first. Newer segments may be preallocated and empty. */
     private List<String> segments() throws PostgresException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
+        try {
+            return FileTree.list(directory).stream()
+                    .map(file -> String.valueOf(file.getFileName()))
                     .filter(name -> SEGMENT.matcher(name).matches())
                     .sorted()
                     .toList();
