@@ -37,6 +37,7 @@ import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.PreferQueryMode;
 import org.postgresql.util.PSQLException;
+import org.springframework.core.NestedExceptionUtils;
 
 /** An SQL client for the node's own server or its upstream. Every call has a timeout. */
 public final class PostgresClient implements AutoCloseable {
@@ -367,7 +368,7 @@ public final class PostgresClient implements AutoCloseable {
      * SQL. It counts toward {@code max_wal_senders} instead of {@code max_connections}, and since PostgreSQL 15 loads no
      * session libraries (PostgreSQL manual, "Streaming Replication Protocol").
      *
-     * @throws SQLException the error of the ordinary session, if neither can be opened
+     * @throws SQLException if neither can be opened, with both errors and the SQLSTATE of the ordinary session
      */
     public Connection connect(Duration readTimeout) throws SQLException {
         try {
@@ -382,8 +383,12 @@ public final class PostgresClient implements AutoCloseable {
             try {
                 return open(jdbcUrl(DATABASE), properties);
             } catch (SQLException e) {
-                refused.addSuppressed(e);
-                throw refused;
+                // The driver's own message for a read timeout says only that the attempt failed.
+                String reason = NestedExceptionUtils.getMostSpecificCause(e).getMessage();
+                throw new SQLException(
+                        refused.getMessage() + "; a replication session also failed: " + reason,
+                        refused.getSQLState(),
+                        e);
             }
         }
     }
