@@ -113,7 +113,7 @@ final class BackupTasks implements JobRunner {
         };
     }
 
-    private BackupRemoval removal(BackupLocation location) throws IOException, PostgresException, InterruptedException {
+    private BackupRemoval removal(BackupLocation location) throws PostgresException, InterruptedException {
         return new BackupRemoval(local, repositories.open(location), commits.segments());
     }
 

@@ -252,7 +252,7 @@ final class Recovery {
         }
     }
 
-    private void writeScripts(RecoveryPlan plan) throws IOException, PostgresException {
+    private void writeScripts(RecoveryPlan plan) throws IOException {
         Stream<String> history =
                 Stream.of(TimelineHistory.fileName(plan.timeline().id()));
         DurableFile.write(

@@ -45,14 +45,14 @@ public final class Poller {
 
     /** A lookup that eventually returns a value. */
     @FunctionalInterface
-    public interface Search<T> {
+    public interface Search<T, E extends Exception> {
         /**
          * Looks for the value once, and returns empty if it is not available yet.
          *
-         * @throws PostgresException to end the wait with a failure, instead of being called again
+         * @throws E to end the wait with a failure, instead of being called again
          * @throws InterruptedException if the lookup blocks and is interrupted
          */
-        Optional<T> find() throws PostgresException, InterruptedException;
+        Optional<T> find() throws E, InterruptedException;
     }
 
     /** Returns the time on the monotonic clock, in nanoseconds. */
@@ -83,10 +83,11 @@ public final class Poller {
     /**
      * Returns the first result of the search, or empty after the timeout.
      *
-     * @throws PostgresException as soon as the search throws it
+     * @throws E as soon as the search throws it
      * @throws InterruptedException if the thread is interrupted on entry or during the wait
      */
-    public <T> Optional<T> find(Duration timeout, Search<T> search) throws PostgresException, InterruptedException {
+    public <T, E extends Exception> Optional<T> find(Duration timeout, Search<T, E> search)
+            throws E, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException("canceled");
         }

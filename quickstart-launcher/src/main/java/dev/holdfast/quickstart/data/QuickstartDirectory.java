@@ -63,13 +63,10 @@ public final class QuickstartDirectory implements AutoCloseable {
      */
     public void requireTopology(String command) throws IOException {
         Path file = file("topology");
-        if (!Files.exists(file) && !Files.exists(file("secrets.json"))) {
+        if (Files.notExists(file)) {
             OwnerOnlyFile.write(file, command);
         }
-        // Directories from before the default topology existed have no record.
-        String existing = Files.exists(file)
-                ? Files.readString(file)
-                : "./quickstart --regions " + (Files.exists(file("host-east")) ? 2 : 1);
+        String existing = Files.readString(file);
         if (!existing.equals(command)) {
             throw new IOException(root + " holds the data of \"" + existing + "\", not of \"" + command
                     + "\"; delete it or choose another --data-dir");

@@ -47,13 +47,12 @@ public final class Repositories {
     /**
      * Opens the repository without reading it.
      *
-     * @throws IOException never at present; a directory that cannot be created causes a {@link PostgresException}
      * @throws PostgresException if its directory is missing, unreadable or was written by the other engine, if
      *     pgBackRest is declared but missing or too old, or if the node's directory for archiving scripts cannot be
      *     created
      * @throws InterruptedException if interrupted while the versions of pgBackRest and PostgreSQL are determined
      */
-    public Repository open(BackupLocation location) throws IOException, PostgresException, InterruptedException {
+    public Repository open(BackupLocation location) throws PostgresException, InterruptedException {
         if (Files.notExists(local.settings().backupDirectory())) {
             createBackupDirectory();
         }

@@ -89,9 +89,8 @@ public interface Repository {
      *
      * @throws IOException if the built-in engine cannot read its index, or a key file or certificate for pgBackRest
      *     cannot be written
-     * @throws PostgresException never with the current engines, which run no program for this
      */
-    String archiveScript() throws IOException, PostgresException;
+    String archiveScript() throws IOException;
 
     /**
      * Returns shell code that copies the archived file {@code $1} to {@code $2}. It exits with 1 if the file is not
@@ -99,9 +98,8 @@ public interface Repository {
      *
      * @param data a data directory of the same database
      * @throws IOException if a key file or certificate for pgBackRest cannot be written
-     * @throws PostgresException never with the current engines, which run no program for this
      */
-    String restoreScript(Path data) throws IOException, PostgresException;
+    String restoreScript(Path data) throws IOException;
 
     /**
      * Backs up the local primary. The backup is listed only when its WAL is archived, even if it is corrupt.

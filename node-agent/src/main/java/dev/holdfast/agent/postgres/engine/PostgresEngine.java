@@ -471,9 +471,8 @@ public final class PostgresEngine {
      *
      * @throws PostgresException if the settings cannot be written or the server cannot be signaled. An upstream that is
      *     unreachable or lacks WAL is not an error
-     * @throws InterruptedException never at present; see {@link LocalServer#applyBySignal}
      */
-    public void connectStandby(Endpoint upstream) throws PostgresException, InterruptedException {
+    public void connectStandby(Endpoint upstream) throws PostgresException {
         standbyStarter.connect(upstream);
     }
 

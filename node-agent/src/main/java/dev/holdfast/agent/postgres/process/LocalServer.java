@@ -328,16 +328,15 @@ public final class LocalServer {
     /**
      * Tells the archiver to start no new file, and waits briefly for it to finish the current one.
      *
-     * @throws PostgresException never at present; an archiver that is still busy after the wait is not an error
      * @throws InterruptedException if interrupted during the wait; the server keeps running, and resumes archiving by
      *     itself
      */
-    public void awaitArchiver() throws PostgresException, InterruptedException {
+    public void awaitArchiver() throws InterruptedException {
         postmaster.pauseArchiver(ARCHIVER_TIMEOUT);
     }
 
     /** Tells the archiver to start no new file, so that it is idle when the server is stopped shortly afterward. */
-    void pauseArchiver() throws PostgresException, InterruptedException {
+    void pauseArchiver() throws InterruptedException {
         postmaster.pauseArchiver(Duration.ZERO);
     }
 
@@ -502,10 +501,8 @@ public final class LocalServer {
      *
      * @return false if the server is not running, or cannot handle the signal yet
      * @throws PostgresException if the settings cannot be written, or the signal cannot be sent
-     * @throws InterruptedException never at present; the signal is sent even if the thread is interrupted
      */
-    public boolean applyBySignal(ManagedSettings desired, boolean clientsBlocked)
-            throws PostgresException, InterruptedException {
+    public boolean applyBySignal(ManagedSettings desired, boolean clientsBlocked) throws PostgresException {
         configure(desired, clientsBlocked);
         return postmaster.reload();
     }

@@ -124,7 +124,7 @@ public final class Postmaster {
     }
 
     /** Signals the server to reload its configuration, and returns whether it has started far enough to handle that. */
-    boolean reload() throws PostgresException, InterruptedException {
+    boolean reload() throws PostgresException {
         Optional<ProcessHandle> process = process().filter(_ -> status().isPresent());
         if (process.isPresent()) {
             signal("HUP", process.get().pid());
@@ -289,12 +289,15 @@ public final class Postmaster {
      * command can leave a partial file in the archive. If the server is not stopped, archiving resumes after a minute
      * or two.
      */
-    void pauseArchiver(Duration timeout) throws PostgresException, InterruptedException {
+    void pauseArchiver(Duration timeout) throws InterruptedException {
         Optional<ProcessHandle> archiver = PostgresProcesses.findArchiver(settings.data());
         if (archiver.isPresent()
                 && archiver.get().destroy()
-                && !poller.pollUntil(
-                        timeout, () -> archiver.get().children().findAny().isEmpty())) {
+                && poller.find(
+                                timeout,
+                                () -> archiver.filter(
+                                        process -> process.children().findAny().isEmpty()))
+                        .isEmpty()) {
             log.debug(
                     "The archiver (PID {}) is still archiving a file",
                     archiver.get().pid());

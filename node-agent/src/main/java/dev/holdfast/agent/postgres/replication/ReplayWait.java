@@ -43,7 +43,7 @@ final class ReplayWait {
     private ReplayWait() {}
 
     /** Returns the first result of the search, or empty after the timeout. */
-    static <T> Optional<T> find(LocalServer local, Duration timeout, Poller.Search<T> search)
+    static <T> Optional<T> find(LocalServer local, Duration timeout, Poller.Search<T, PostgresException> search)
             throws PostgresException, InterruptedException {
         long start = local.poller().now();
         return local.poller().find(timeout, () -> {

@@ -63,9 +63,8 @@ public final class StandbyStarter {
      *
      * @throws PostgresException if the settings cannot be written or the server cannot be signaled. If the comparison
      *     fails, the result is false instead
-     * @throws InterruptedException never at present; see {@link LocalServer#applyBySignal}
      */
-    public boolean connect(Endpoint upstream) throws PostgresException, InterruptedException {
+    public boolean connect(Endpoint upstream) throws PostgresException {
         return canConnectTo(upstream) && local.applyBySignal(local.standbySettings(Optional.of(upstream)), false);
     }
 
@@ -80,7 +79,7 @@ public final class StandbyStarter {
         }
 
         @Override
-        public void run() throws PostgresException, InterruptedException {
+        public void run() throws PostgresException {
             if (!connected && local.poller().now() - lastAttempt >= RETRY_INTERVAL.toNanos()) {
                 connected = connect(upstream);
                 lastAttempt = local.poller().now();
