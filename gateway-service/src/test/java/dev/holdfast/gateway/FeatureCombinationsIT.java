@@ -72,7 +72,7 @@ class FeatureCombinationsIT {
                             0,
                             false,
                             Duration.ZERO,
-                            Optional.of(new StickyCookie("shop-node", Optional.empty()))));
+                            Optional.of(new StickyCookie("shop-node", Optional.empty(), StickyCookie.Scope.NODE))));
                 case ROUTE ->
                     settings.routes(List.of(new Route(
                             "*",

@@ -176,7 +176,7 @@ class NodeSelectionIT {
                 50,
                 false,
                 Duration.ZERO,
-                Optional.of(new StickyCookie("shop-node", Optional.of(Duration.ofHours(1))))));
+                Optional.of(new StickyCookie("shop-node", Optional.of(Duration.ofHours(1)), StickyCookie.Scope.NODE))));
     }
 
     private void send() {

@@ -16,6 +16,7 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -141,7 +142,7 @@ final class BackupNode implements AutoCloseable {
     /** Replaces the node's data with what the job has staged. */
     void install(long epoch, BackupLocation location, UUID job) {
         agent.execute(epoch, 1, new CommandAction.Fence(CommandAction.FenceMode.FAST));
-        agent.execute(epoch, 2, new CommandAction.Restore(job, BackupSettings.PARAMETERS));
+        agent.execute(epoch, 2, new CommandAction.Restore(job, BackupSettings.PARAMETERS, SyncQuorum.NONE));
         configure(location);
     }
 

@@ -402,7 +402,7 @@ class DriftOnPostgresIT {
             assertThat(standby.sql("SHOW primary_conninfo")).isEmpty();
             assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("101");
 
-            standby.execute(2, 9, new CommandAction.Reinitialize(third.node, third.address()));
+            standby.execute(2, 9, new CommandAction.Reinitialize(third.node, third.address(), Optional.empty()));
             assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("5001");
             assertThat(standby.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
                     .isFalse();

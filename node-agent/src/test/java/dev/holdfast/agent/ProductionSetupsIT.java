@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -221,7 +222,8 @@ class ProductionSetupsIT {
         diverge();
         shell("rm -r wal");
         AgentUnderTest primary = nodes.get(1);
-        nodes.getFirst().execute(2, 6, new CommandAction.Reinitialize(primary.node, primary.address()));
+        nodes.getFirst()
+                .execute(2, 6, new CommandAction.Reinitialize(primary.node, primary.address(), Optional.empty()));
         await().until(() -> nodes.getFirst().sql("SELECT sum(id) FROM orders").equals("11"));
     }
 

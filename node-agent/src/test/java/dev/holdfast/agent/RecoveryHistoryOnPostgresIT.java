@@ -160,7 +160,7 @@ class RecoveryHistoryOnPostgresIT {
             copy.agent.start();
 
             UUID job = copy.succeed(location, BackupNode.stage(LATEST)).id();
-            copy.agent.execute(1, 1, new CommandAction.Restore(job, Map.of()));
+            copy.agent.execute(1, 1, new CommandAction.Restore(job, Map.of(), SyncQuorum.NONE));
 
             assertThat(copy.agent.sql("SELECT string_agg(setting, ',' ORDER BY name) FROM pg_settings WHERE name IN"
                             + " ('archive_cleanup_command', 'archive_library', 'archive_mode', 'recovery_end_command',"

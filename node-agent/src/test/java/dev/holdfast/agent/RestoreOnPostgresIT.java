@@ -164,7 +164,7 @@ class RestoreOnPostgresIT {
             JobAction stage = new JobAction.StageRestore(LATEST, 7, Optional.of(location), Map.of(), Optional.empty());
             UUID job = node.succeed(location, stage).id();
             node.insert(1, 5);
-            CommandAction restore = new CommandAction.Restore(job, Map.of());
+            CommandAction restore = new CommandAction.Restore(job, Map.of(), SyncQuorum.NONE);
 
             assertThat(node.agent
                             .api()
@@ -174,7 +174,7 @@ class RestoreOnPostgresIT {
             node.agent.execute(2, 3, new CommandAction.Fence(CommandAction.FenceMode.FAST));
             node.agent.stopAgent();
             node.agent.start();
-            CommandAction other = new CommandAction.Restore(UUID.randomUUID(), Map.of());
+            CommandAction other = new CommandAction.Restore(UUID.randomUUID(), Map.of(), SyncQuorum.NONE);
             assertThat(node.agent.api().execute(node.agent.command(2, 4, other)).detail())
                     .contains("is missing");
             node.agent.execute(2, 5, restore);

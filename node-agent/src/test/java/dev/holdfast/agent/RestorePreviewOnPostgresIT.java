@@ -11,6 +11,7 @@ import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.testing.BackupTools;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -83,7 +84,8 @@ class RestorePreviewOnPostgresIT {
             assertThat(node.api().catalog(location).timelineIds()).containsExactly(1);
 
             node.agent.execute(2, 1, new CommandAction.Fence(CommandAction.FenceMode.FAST));
-            CommandAction install = new CommandAction.Restore(preview.restore, BackupSettings.PARAMETERS);
+            CommandAction install =
+                    new CommandAction.Restore(preview.restore, BackupSettings.PARAMETERS, SyncQuorum.NONE);
             assertThat(preview.sql("SELECT count(*) FROM ledger")).isEqualTo("3");
             assertThat(node.agent
                             .api()

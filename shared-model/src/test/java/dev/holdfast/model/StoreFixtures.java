@@ -110,7 +110,14 @@ public final class StoreFixtures {
     /** Returns a routing control that is off and has not been stored before. */
     public static RoutingControl disabledControl(String id) {
         return new RoutingControl(
-                new RoutingControlId(id), ControlState.OFF, SOME_TIME, "tester", Optional.empty(), Revision.NONE);
+                new RoutingControlId(id),
+                ControlState.OFF,
+                RoutingControl.FULL_SHARE,
+                SOME_TIME,
+                SOME_TIME,
+                "tester",
+                Optional.empty(),
+                Revision.NONE);
     }
 
     public static NodeHealth healthy(String node) {

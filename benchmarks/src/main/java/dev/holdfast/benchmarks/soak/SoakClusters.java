@@ -71,7 +71,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
                                 50,
                                 false,
                                 Duration.ofSeconds(5),
-                                Optional.of(new StickyCookie("place", Optional.empty()))))
+                                Optional.of(new StickyCookie("place", Optional.empty(), StickyCookie.Scope.NODE))))
                         .limits(new Limits(Optional.of(1000), Optional.of(10_000)))
                         .build());
         declare(
@@ -104,7 +104,8 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
                 Duration.ofSeconds(1),
                 Duration.ZERO,
                 1000,
-                0L);
+                0L,
+                Optional.empty());
         ClusterSpec settings = PostgresClusterSpec.DEFAULT.withListeners(listeners);
         ClusterId id = new ClusterId(LEDGER);
         Node primary = node(LEDGER, 0, database);

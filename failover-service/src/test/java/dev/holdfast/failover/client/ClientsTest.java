@@ -148,7 +148,7 @@ class ClientsTest {
         URI gateway = server("gateway", 200, """
                 {"node":"node-1","tableRevision":8,"inTable":true,"takesTraffic":false,"outstanding":2}""");
         assertThat(clients.newClient(GatewayNodesApi.class, gateway, TIMEOUT).node(NODE))
-                .isEqualTo(new GatewayNodeView(NODE, new Revision(8), true, false, 2, Optional.empty()));
+                .isEqualTo(new GatewayNodeView(NODE, new Revision(8), true, false, 2, 0, Optional.empty()));
         assertThat(requests.stream().map(RecordedRequest::line))
                 .containsExactly("POST /api/v1/nodes/node-1/probe", "GET /api/v1/gateway/nodes/node-1");
     }

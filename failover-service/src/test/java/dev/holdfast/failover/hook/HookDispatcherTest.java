@@ -72,7 +72,7 @@ class HookDispatcherTest {
     }
 
     private FailoverPolicy policy(String name, Duration timeout) {
-        return FailoverPolicy.DEFAULT.with(List.of(new FailoverHook(
+        return FailoverPolicy.DEFAULT.withHooks(List.of(new FailoverHook(
                 name,
                 server.url("/notify"),
                 When.AFTER,

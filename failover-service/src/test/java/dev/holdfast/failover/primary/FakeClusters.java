@@ -65,7 +65,8 @@ final class FakeClusters {
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(1),
-                    Duration.ofMillis(100)),
+                    Duration.ofMillis(100),
+                    FailoverPolicy.Timing.DEFAULT.start()),
             FailoverPolicy.Flapping.DEFAULT);
 
     private static final HttpClusterSpec HTTP =
@@ -138,7 +139,7 @@ final class FakeClusters {
                     base.zone(),
                     base.address(),
                     base.weight(),
-                    new FailoverTraits(Optional.empty(), 100, false, true),
+                    new FailoverTraits(Optional.empty(), 100, false, true, 0),
                     base.labels(),
                     base.adminState(),
                     base.synchronizedIn(),
@@ -165,7 +166,7 @@ final class FakeClusters {
             return change.put(declared.withSpec(
                     switch (declared.spec()) {
                         case PostgresClusterSpec spec ->
-                            spec.withFailover(spec.failover().with(hooks));
+                            spec.withFailover(spec.failover().withHooks(hooks));
                         case WebhookClusterSpec spec ->
                             spec.withWebhook(spec.webhook().with(hooks));
                         case HttpClusterSpec _ -> throw new IllegalArgumentException(cluster + " cannot have hooks");
@@ -199,7 +200,14 @@ final class FakeClusters {
     void setPhaseTimeouts(ClusterId cluster, Duration timeout) {
         FailoverPolicy.Timing base = POLICY.timing();
         FailoverPolicy policy = POLICY.withTiming(new FailoverPolicy.Timing(
-                base.freshness(), timeout, timeout, timeout, base.recover(), base.lease(), base.leaseMargin()));
+                base.freshness(),
+                timeout,
+                timeout,
+                timeout,
+                base.recover(),
+                base.lease(),
+                base.leaseMargin(),
+                FailoverPolicy.Timing.DEFAULT.start()));
         declare(cluster, POSTGRES.withFailover(policy));
     }
 

@@ -199,7 +199,7 @@ class HookReconcilerTest {
                     backup.withVersion(change.primary(DB).orElseThrow().version()));
         });
         clusters.await(DB, () -> clusters.phase(DB) == FailoverPhase.BLOCKED);
-        assertThat(clusters.request(DB, epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, "me"))
+        assertThat(clusters.request(DB, epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, "me", Optional.empty()))
                         .rejection())
                 .isEmpty();
         clusters.await(DB, () -> clusters.isFullyRecovered(DB));

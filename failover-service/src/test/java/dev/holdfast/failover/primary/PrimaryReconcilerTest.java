@@ -214,7 +214,7 @@ class PrimaryReconcilerTest {
                 .contains(Rejection.Code.STALE_RECORD);
         assertThat(agent(C).isPrimary()).isTrue();
 
-        assertThat(request(epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, "me"))
+        assertThat(request(epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, "me", Optional.empty()))
                         .rejection())
                 .isEmpty();
 

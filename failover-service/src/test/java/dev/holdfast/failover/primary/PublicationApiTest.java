@@ -25,6 +25,7 @@ class PublicationApiTest extends FailoverApiTestBase {
                         DnsName.parse("example.org"),
                         Optional.of(DnsName.parse("db.example.org")),
                         Optional.empty(),
+                        Optional.empty(),
                         Duration.ofSeconds(5))),
                 Optional.of(new Publication.Kubernetes("db", Optional.of("orders"), Optional.empty(), 5432))));
 

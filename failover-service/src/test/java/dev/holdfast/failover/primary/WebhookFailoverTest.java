@@ -63,7 +63,8 @@ class WebhookFailoverTest {
                         Duration.ofSeconds(5),
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(1),
-                        Duration.ofMillis(100)),
+                        Duration.ofMillis(100),
+                        FailoverPolicy.Timing.DEFAULT.start()),
                 FailoverPolicy.Flapping.DEFAULT,
                 List.of());
     }

@@ -141,7 +141,8 @@ class AsyncDecisionsTest {
                         timing.verify(),
                         timing.recover(),
                         lease,
-                        timing.leaseMargin()),
+                        timing.leaseMargin(),
+                        FailoverPolicy.Timing.DEFAULT.start()),
                 ASYNC.flapping());
     }
 
@@ -178,7 +179,7 @@ class AsyncDecisionsTest {
         failoverScenario.reportDetached(B, 1, 50);
         FailoverDecision designated = failoverScenario.decide();
         assertThat(designated.record().phase()).isEqualTo(FailoverPhase.PROMOTING);
-        assertThat(designated.record().pendingDataLossChecks()).containsExactly(new PendingDataLossCheck(A, 2));
+        assertThat(designated.record().pendingDataLossChecks()).containsExactly(new PendingDataLossCheck(A, 2, false));
         assertThat(designated.events().getLast().evidence().get("dataLossSummary"))
                 .startsWith("50 bytes");
         assertThat(designated.commands()).noneMatch(NodeCommand.Promote.class::isInstance);

@@ -151,7 +151,7 @@ class FailoverDeciderTest {
         failoverScenario.record = failoverScenario.record.withFailovers(
                 List.of(failoverScenario.now.minusSeconds(60), failoverScenario.now.minusSeconds(30)));
         assertBlocked(failoverScenario, Rejection.Code.FLAPPING);
-        failoverScenario.request = Optional.of(new OperatorRequest.AcknowledgeFlapping(1, "alice"));
+        failoverScenario.request = Optional.of(new OperatorRequest.AcknowledgeFlapping(1, "alice", Optional.empty()));
         assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 

@@ -87,7 +87,8 @@ final class FailoverScenario {
                         Duration.ofSeconds(3),
                         Duration.ofSeconds(30),
                         Duration.ofSeconds(10),
-                        Duration.ofSeconds(1)),
+                        Duration.ofSeconds(1),
+                        FailoverPolicy.Timing.DEFAULT.start()),
                 new FailoverPolicy.Flapping(2, Duration.ofMinutes(10)));
     }
 

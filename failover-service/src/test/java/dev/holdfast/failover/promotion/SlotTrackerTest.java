@@ -223,7 +223,7 @@ class SlotTrackerTest {
     @Test
     void operatorAcknowledgesLostSlot() {
         promoteStandbyWithoutSlot();
-        scenario.request = Optional.of(new OperatorRequest.AcknowledgeFlapping(2, "alice"));
+        scenario.request = Optional.of(new OperatorRequest.AcknowledgeFlapping(2, "alice", Optional.empty()));
 
         assertThat(scenario.decide().record().failoverSlots().lost()).isEmpty();
     }

@@ -75,7 +75,7 @@ class SwitchoverPreparationTest {
     @Test
     void rejectsRequestOfEndedOperation() {
         failoverScenario.request = Optional.of(new OperatorRequest.Switchover(
-                1, "alice", Optional.empty(), "", Optional.of(new UUID(0, 1).toString())));
+                1, "alice", Optional.empty(), "", Optional.of(new UUID(0, 1).toString()), false));
 
         FailoverDecision decision = failoverScenario.decide();
 

@@ -37,6 +37,7 @@ class PublicationReconcilerTest {
                     DnsName.parse("example.org"),
                     Optional.of(DnsName.parse("orders.example.org")),
                     Optional.empty(),
+                    Optional.empty(),
                     Duration.ofSeconds(5))),
             Optional.empty());
 

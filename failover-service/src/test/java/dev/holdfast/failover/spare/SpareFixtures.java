@@ -89,7 +89,7 @@ final class SpareFixtures {
                 new ZoneId("a"),
                 new Endpoint(id.value(), 80),
                 1,
-                new FailoverTraits(Optional.empty(), 100, false, spare),
+                new FailoverTraits(Optional.empty(), 100, false, spare, 0),
                 Map.of(),
                 AdminState.ENABLED,
                 Optional.of(0L),

@@ -218,7 +218,7 @@ class ClusterLoadBalancerTest {
                 50,
                 false,
                 Duration.ZERO,
-                Optional.of(new StickyCookie("node", Optional.empty())));
+                Optional.of(new StickyCookie("node", Optional.empty(), StickyCookie.Scope.NODE)));
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         List<Node> nodes = List.of(node("a", 0), node("b", 0), node("c", 0));
         declare(balancing, nodes, 3);

@@ -21,7 +21,7 @@ public final class FakeNodeActivity implements NodeActivity {
 
     public void setNodeState(String node, boolean takesTraffic, int outstanding, Optional<Instant> ejectedUntil) {
         NodeId id = new NodeId(node);
-        views.put(id, new GatewayNodeView(id, tableRevision(), true, takesTraffic, outstanding, ejectedUntil));
+        views.put(id, new GatewayNodeView(id, tableRevision(), true, takesTraffic, outstanding, 0, ejectedUntil));
     }
 
     public void reset() {
@@ -35,7 +35,7 @@ public final class FakeNodeActivity implements NodeActivity {
 
     @Override
     public GatewayNodeView nodeView(NodeId node) {
-        return views.getOrDefault(node, new GatewayNodeView(node, tableRevision(), true, true, 0, Optional.empty()));
+        return views.getOrDefault(node, new GatewayNodeView(node, tableRevision(), true, true, 0, 0, Optional.empty()));
     }
 
     @Override

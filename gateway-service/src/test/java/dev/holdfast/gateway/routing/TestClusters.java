@@ -79,7 +79,7 @@ public final class TestClusters {
                 new ZoneId("a"),
                 new Endpoint("127.0.0.1", 8080),
                 1,
-                new FailoverTraits(Optional.empty(), FailoverTraits.DEFAULT_PRIORITY, false, true),
+                new FailoverTraits(Optional.empty(), FailoverTraits.DEFAULT_PRIORITY, false, true, 0),
                 Map.of(),
                 AdminState.ENABLED,
                 Optional.of(0L),

@@ -424,7 +424,9 @@ class AlertEvaluationTest {
         world.publish(
                 "health",
                 new ReplicaReports.Report(
-                        "health-service", List.of(new Signal(AlertType.CERTIFICATE_EXPIRING, node, 13, "soon"))));
+                        "health-service",
+                        List.of(new Signal(AlertType.CERTIFICATE_EXPIRING, node, 13, "soon")),
+                        List.of()));
         world.run(70);
         assertThat(world.firing()).extracting(Alert::labels).containsExactly(Signal.labelsOf(shop.getFirst()));
     }

@@ -54,7 +54,7 @@ final class AlertFixture implements ReplicaReports {
 
     AlertFixture() {
         report();
-        publish("region", new Report("region-service", List.of()));
+        publish("region", new Report("region-service", List.of(), List.of()));
         addController(
                 "alerts",
                 new AlertReconciler(store, this, () -> Optional.of(store.read(ClusterStateReplica::readAll)), meters));
@@ -72,7 +72,7 @@ final class AlertFixture implements ReplicaReports {
 
     /** Replaces the report of failover-service. */
     void report(Signal... signals) {
-        publish("failover", new Report(ConditionAssessor.FAILOVER_SERVICE, List.of(signals)));
+        publish("failover", new Report(ConditionAssessor.FAILOVER_SERVICE, List.of(signals), List.of()));
     }
 
     Controller<String> addController(String name, Reconciler<String> reconciler) {

@@ -245,7 +245,7 @@ class NodeHealthApiIT {
                 Signal.of(AlertType.DRILL_OBJECTIVE_MISSED, Map.of(Signal.PLAN, "move"), Optional.of("RTO missed."));
         String alerts = "/api/v1/alerts?rule=DRILL_OBJECTIVE_MISSED";
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-            reports.publish("test", new ReplicaReports.Report("failover-service", List.of(signal)));
+            reports.publish("test", new ReplicaReports.Report("failover-service", List.of(signal), List.of()));
             mvc.perform(as("read", get(alerts)))
                     .andExpect(jsonPath("$.items[0].summary").value("RTO missed."));
         });

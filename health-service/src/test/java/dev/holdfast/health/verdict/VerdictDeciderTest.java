@@ -50,7 +50,13 @@ class VerdictDeciderTest {
 
         Optional<NodeOpinion> nodeOpinion() {
             return opinion.map(value -> new NodeOpinion(
-                    id(), NODE, value, NOW, new ProbeResult(ProbeOutcome.SUCCESS, NOW, Duration.ZERO, "seen")));
+                    id(),
+                    NODE,
+                    value,
+                    NOW,
+                    new ProbeResult(ProbeOutcome.SUCCESS, NOW, Duration.ZERO, "seen"),
+                    List.of(),
+                    Duration.ZERO));
         }
     }
 
@@ -202,7 +208,9 @@ class VerdictDeciderTest {
                     NODE,
                     voter.opinion().orElseThrow(),
                     NOW,
-                    new ProbeResult(outcome, NOW, Duration.ZERO, "seen")));
+                    new ProbeResult(outcome, NOW, Duration.ZERO, "seen"),
+                    List.of(),
+                    Duration.ZERO));
         }
         return VerdictDecider.decide(new VerdictSnapshot(NODE, NOW, observers, opinions, current))
                 .change()

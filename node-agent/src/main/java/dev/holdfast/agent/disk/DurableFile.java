@@ -54,16 +54,6 @@ public final class DurableFile {
      * @throws IOException if the file does not exist, or its replacement cannot be written, renamed or flushed. The
      *     file has either its old or its new content
      */
-    public static void replaceContent(Path file, String content) throws IOException {
-        replaceContent(file, content.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /**
-     * Like {@link #replaceContent(Path, String)}, for a file whose encoding is unknown.
-     *
-     * @throws IOException if the file does not exist, or its replacement cannot be written, renamed or flushed. The
-     *     file has either its old or its new content
-     */
     public static void replaceContent(Path file, byte[] content) throws IOException {
         Path tempFile = writeTempFile(file, content);
         Files.setPosixFilePermissions(tempFile, Files.getPosixFilePermissions(file));

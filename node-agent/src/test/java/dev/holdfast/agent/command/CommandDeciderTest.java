@@ -29,7 +29,8 @@ class CommandDeciderTest {
 
     private static final CommandAction FOLLOW = new CommandAction.Follow(OTHER, new Endpoint("db-2", 5432));
 
-    private static final CommandAction CLONE = new CommandAction.Reinitialize(OTHER, new Endpoint("db-2", 5432));
+    private static final CommandAction CLONE =
+            new CommandAction.Reinitialize(OTHER, new Endpoint("db-2", 5432), Optional.empty());
 
     private static final SyncQuorum QUORUM = new SyncQuorum(1, Set.of(OTHER));
 

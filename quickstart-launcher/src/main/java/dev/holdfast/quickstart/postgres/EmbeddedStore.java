@@ -90,11 +90,6 @@ public final class EmbeddedStore {
         return BundledPostgres.unpack(data.file("postgres-" + MAJOR_VERSION + "-programs"));
     }
 
-    /** Returns the directory with the binaries, for use by other servers. */
-    public Path binDir() {
-        return binaries.binDir();
-    }
-
     /**
      * Returns the definition of the server's process, which is ready when it accepts connections.
      *

@@ -22,11 +22,6 @@ public record Layout(int regions, boolean database, boolean compact, boolean haS
         }
     }
 
-    /** Creates a topology whose store is a single server. */
-    public Layout(int regions, boolean database, boolean compact) {
-        this(regions, database, compact, false);
-    }
-
     public int observerCount() {
         return compact ? 1 : Ports.OBSERVERS;
     }

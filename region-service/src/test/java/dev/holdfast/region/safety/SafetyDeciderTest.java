@@ -58,8 +58,10 @@ class SafetyDeciderTest {
 
         ReferenceModel after(Map<RoutingControlId, ControlState> changed) {
             Map<RoutingControlId, RoutingControl> next = new HashMap<>(recorded);
-            changed.forEach((id, state) ->
-                    next.put(id, new RoutingControl(id, state, now, "me", Optional.empty(), new Revision(1))));
+            changed.forEach((id, state) -> next.put(
+                    id,
+                    new RoutingControl(
+                            id, state, RoutingControl.FULL_SHARE, now, now, "me", Optional.empty(), new Revision(1))));
             return new ReferenceModel(next, now.plusSeconds(1));
         }
 

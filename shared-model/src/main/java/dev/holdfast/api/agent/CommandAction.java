@@ -68,10 +68,6 @@ public sealed interface CommandAction {
         public Restore {
             synchronous = requireNonNullElse(synchronous, SyncQuorum.NONE);
         }
-
-        public Restore(UUID job, Map<String, String> parameters) {
-            this(job, parameters, SyncQuorum.NONE);
-        }
     }
 
     /**
@@ -133,12 +129,7 @@ public sealed interface CommandAction {
      *     empty, any clone from this epoch is sufficient
      */
     record Reinitialize(@NotNull NodeId upstream, @NotNull Endpoint address, Optional<FencingToken> since)
-            implements CommandAction {
-
-        public Reinitialize(NodeId upstream, Endpoint address) {
-            this(upstream, address, Optional.empty());
-        }
-    }
+            implements CommandAction {}
 
     /**
      * Writes a row with the command's fencing token on the primary, waits for the synchronous standbys, and reads it

@@ -32,17 +32,6 @@ public record GatewayNodeView(
         connections = requireNonNullElse(connections, 0);
     }
 
-    /** Creates a view without TCP connections. */
-    public GatewayNodeView(
-            NodeId node,
-            Revision tableRevision,
-            boolean inTable,
-            boolean takesTraffic,
-            int outstanding,
-            Optional<Instant> ejectedUntil) {
-        this(node, tableRevision, inTable, takesTraffic, outstanding, 0, ejectedUntil);
-    }
-
     /** Returns whether the node has no in-flight requests and no open connections. */
     public boolean drained() {
         return outstanding == 0 && connections == 0;

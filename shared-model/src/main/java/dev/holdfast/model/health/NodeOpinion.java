@@ -31,11 +31,6 @@ public record NodeOpinion(
         failedFor = failedFor.truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** Creates an opinion without flap history and with an unknown failure duration. */
-    public NodeOpinion(ObserverId observer, NodeId node, Opinion opinion, Instant since, ProbeResult evidence) {
-        this(observer, node, opinion, since, evidence, List.of(), Duration.ZERO);
-    }
-
     /** Returns whether the node is UP but degraded. */
     public boolean degraded() {
         return opinion == Opinion.UP && evidence.outcome() == ProbeOutcome.DEGRADED;

@@ -154,18 +154,6 @@ public record FailoverPolicy(
             leaseMargin = requireNonNullElse(leaseMargin, Duration.ofSeconds(1));
             start = requireNonNullElse(start, DEFAULT_START_TIMEOUT);
         }
-
-        /** Creates timeouts with the default start timeout. */
-        public Timing(
-                Duration freshness,
-                Duration fence,
-                Duration promote,
-                Duration verify,
-                Duration recover,
-                Duration lease,
-                Duration leaseMargin) {
-            this(freshness, fence, promote, verify, recover, lease, leaseMargin, DEFAULT_START_TIMEOUT);
-        }
     }
 
     /**
@@ -243,10 +231,6 @@ public record FailoverPolicy(
                 Verification.NONE,
                 OnStandbyLoss.WAIT,
                 FailureDomain.NODE);
-    }
-
-    public FailoverPolicy with(List<FailoverHook> newHooks) {
-        return withHooks(newHooks);
     }
 
     /** Returns the hook with this name, if it is declared. */

@@ -56,26 +56,6 @@ public record Listeners(
         maximumLag = requireNonNullElse(maximumLag, 16L << 20);
     }
 
-    /** Creates listeners without the PROXY protocol. */
-    public Listeners(
-            Optional<Integer> readWrite,
-            Optional<Integer> readOnly,
-            Duration holdTimeout,
-            Duration connectTimeout,
-            Duration idleTimeout,
-            Integer maxConnections,
-            Long maximumLag) {
-        this(
-                readWrite,
-                readOnly,
-                holdTimeout,
-                connectTimeout,
-                idleTimeout,
-                maxConnections,
-                maximumLag,
-                Optional.empty());
-    }
-
     /** Returns all configured ports. */
     public List<Integer> ports() {
         return Stream.concat(readWrite.stream(), readOnly.stream()).toList();

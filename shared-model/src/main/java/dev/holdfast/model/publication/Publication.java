@@ -44,11 +44,6 @@ public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> 
             ttl = requireNonNullElse(ttl, Duration.ofSeconds(5));
         }
 
-        /** Creates the settings for a cluster that has a primary. */
-        public Dns(DnsName zone, Optional<DnsName> primary, Optional<DnsName> standbys, Duration ttl) {
-            this(zone, primary, standbys, Optional.empty(), ttl);
-        }
-
         /** Returns all managed names. */
         public List<DnsName> names() {
             return Stream.of(primary, standbys, nodes).flatMap(Optional::stream).toList();

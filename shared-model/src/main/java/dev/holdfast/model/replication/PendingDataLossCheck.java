@@ -11,10 +11,4 @@ import dev.holdfast.model.id.NodeId;
  * @param provenLossless whether the new primary is proven to hold every acknowledged write
  */
 public record PendingDataLossCheck(
-        @Identity NodeId formerPrimary, @Identity long epoch, boolean provenLossless) {
-
-    /** Creates a check for a former primary whose writes may have been lost. */
-    public PendingDataLossCheck(NodeId formerPrimary, long epoch) {
-        this(formerPrimary, epoch, false);
-    }
-}
+        @Identity NodeId formerPrimary, @Identity long epoch, boolean provenLossless) {}

@@ -16,10 +16,9 @@ import java.util.Optional;
  * @param force whether it proceeds even if failover slots are lost. Absent means {@code false}.
  */
 public record ScheduledSwitchover(
-        @Identity Instant at, NodeId from, Optional<NodeId> target, String by, String reason, Optional<Boolean> force) {
-
-    /** Creates a schedule that is not forced. */
-    public ScheduledSwitchover(Instant at, NodeId from, Optional<NodeId> target, String by, String reason) {
-        this(at, from, target, by, reason, Optional.empty());
-    }
-}
+        @Identity Instant at,
+        NodeId from,
+        Optional<NodeId> target,
+        String by,
+        String reason,
+        Optional<Boolean> force) {}

@@ -27,15 +27,4 @@ public record RoutingControl(
         implements RoutingControlBuilder.With {
 
     public static final int FULL_SHARE = 100;
-
-    /** Creates a control with the full share of traffic. */
-    public RoutingControl(
-            RoutingControlId id,
-            ControlState state,
-            Instant changedAt,
-            String changedBy,
-            Optional<String> reason,
-            Revision version) {
-        this(id, state, FULL_SHARE, changedAt, changedAt, changedBy, reason, version);
-    }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.check.HealthCheck;
-import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.SynchronizationHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -49,9 +48,6 @@ public sealed interface ClusterSpec permits RoutedClusterSpec, PostgresClusterSp
 
     /** Returns the failover policy; empty if the cluster has no primary. */
     Optional<FailoverPolicy> failoverPolicy();
-
-    /** Returns the hooks that are called before and after a failover or the activation of a spare. */
-    List<FailoverHook> hooks();
 
     /** Returns this spec if it is of the given kind. */
     default <T extends ClusterSpec> Optional<T> as(Class<T> kind) {

@@ -33,11 +33,6 @@ public record FailoverTraits(Optional<Endpoint> agent, int priority, boolean nof
         }
     }
 
-    /** Creates the attributes of a node in tier 0. */
-    public FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover, boolean spare) {
-        this(agent, priority, nofailover, spare, 0);
-    }
-
     /** Creates the attributes of a node in tier 0 that is not a spare. */
     public FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover) {
         this(agent, priority, nofailover, false, 0);

@@ -3,7 +3,6 @@ package dev.holdfast.model.topology;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.check.HealthCheck;
-import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.hook.SynchronizationHook;
 import dev.holdfast.model.id.ClusterId;
@@ -102,10 +101,5 @@ public record HttpClusterSpec(
     @Override
     public Optional<FailoverPolicy> failoverPolicy() {
         return Optional.empty();
-    }
-
-    @Override
-    public List<FailoverHook> hooks() {
-        return List.of();
     }
 }

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.check.HealthCheck;
-import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.Listeners;
@@ -117,11 +116,6 @@ public record PostgresClusterSpec(
     @Override
     public boolean hasAgents() {
         return true;
-    }
-
-    @Override
-    public List<FailoverHook> hooks() {
-        return failover.hooks();
     }
 
     /** Returns the declared parameters together with those that WAL archiving needs. */

@@ -3,7 +3,6 @@ package dev.holdfast.model.topology;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.check.HealthCheck;
-import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.hook.SynchronizationHook;
 import dev.holdfast.model.id.ClusterId;
@@ -108,11 +107,6 @@ public record WebhookClusterSpec(
     @Override
     public Optional<WebhookSettings> webhooks() {
         return Optional.of(webhook);
-    }
-
-    @Override
-    public List<FailoverHook> hooks() {
-        return webhook.hooks();
     }
 
     @Override

@@ -34,9 +34,4 @@ public record StickyCookie(
     public StickyCookie {
         scope = requireNonNullElse(scope, Scope.NODE);
     }
-
-    /** Creates a cookie that pins clients to a node. */
-    public StickyCookie(String name, Optional<Duration> maxAge) {
-        this(name, maxAge, Scope.NODE);
-    }
 }

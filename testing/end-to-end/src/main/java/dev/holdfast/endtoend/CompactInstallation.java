@@ -71,7 +71,7 @@ public final class CompactInstallation implements AutoCloseable {
         supervisor.awaitReady(EmbeddedStore.PROCESS, START_TIMEOUT);
         store.createDatabase();
         CacheTrainer caches = new CacheTrainer(home, data, supervisor, System.out::println);
-        Layout layout = new Layout(1, true, true);
+        Layout layout = new Layout(1, true, true, false);
         Services services =
                 new Services(data, secrets, ports, layout, store.environment(), Http.CLIENT, caches, postgresBinDir);
         for (ProcessDefinition process : services.compactProcesses(CompactRuntime.prepare(home, data, false))) {

@@ -17,12 +17,7 @@ public sealed interface NodeCommand {
     FencingToken fencingToken();
 
     /** Creates a new, empty database and runs it as the primary. */
-    record Create(NodeId node, FencingToken fencingToken, Map<String, String> parameters) implements NodeCommand {
-
-        public Create(NodeId node, FencingToken fencingToken) {
-            this(node, fencingToken, Map.of());
-        }
-    }
+    record Create(NodeId node, FencingToken fencingToken, Map<String, String> parameters) implements NodeCommand {}
 
     /** Durably stops streaming, reports the position reached, and prepares for promotion with these settings. */
     record Detach(NodeId node, FencingToken fencingToken, SyncQuorum syncQuorum) implements NodeCommand {}

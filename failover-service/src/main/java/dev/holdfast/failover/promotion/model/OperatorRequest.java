@@ -45,12 +45,6 @@ public sealed interface OperatorRequest {
         public Switchover(long epoch, String operator, Optional<NodeId> target, String reason) {
             this(epoch, operator, target, reason, Optional.empty(), false);
         }
-
-        /** Creates a switchover that is not forced. */
-        public Switchover(
-                long epoch, String operator, Optional<NodeId> target, String reason, Optional<String> operation) {
-            this(epoch, operator, target, reason, operation, false);
-        }
     }
 
     /** Cancels the running failover or switchover before any node is promoted. */
@@ -61,12 +55,7 @@ public sealed interface OperatorRequest {
      *
      * @param primary the node that the operator has found to be the primary; used only if the record is stale
      */
-    record AcknowledgeFlapping(long epoch, String operator, Optional<NodeId> primary) implements OperatorRequest {
-
-        public AcknowledgeFlapping(long epoch, String operator) {
-            this(epoch, operator, Optional.empty());
-        }
-    }
+    record AcknowledgeFlapping(long epoch, String operator, Optional<NodeId> primary) implements OperatorRequest {}
 
     /**
      * Replaces a stale record. The operator has confirmed that no other control plane manages the cluster.

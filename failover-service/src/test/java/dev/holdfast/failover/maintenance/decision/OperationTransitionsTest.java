@@ -317,7 +317,7 @@ class OperationTransitionsTest {
                 NODE,
                 SimulatedCluster.GATEWAY,
                 new GatewayResult.Responded(
-                        new GatewayNodeView(NODE, table, true, false, outstanding, Optional.empty())));
+                        new GatewayNodeView(NODE, table, true, false, outstanding, 0, Optional.empty())));
     }
 
     /** Returns a rolling restart whose step of the given kind is the first unfinished one. */

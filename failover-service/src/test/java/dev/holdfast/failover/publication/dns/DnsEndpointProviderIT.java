@@ -83,6 +83,7 @@ class DnsEndpointProviderIT {
                         DnsName.parse("example.org"),
                         Optional.of(DnsName.parse("new.example.org")),
                         Optional.empty(),
+                        Optional.empty(),
                         Duration.ofSeconds(7)),
                 bind.client(),
                 () -> ClusterState.EMPTY);
@@ -250,6 +251,7 @@ class DnsEndpointProviderIT {
                         DnsName.parse("example.com"),
                         Optional.of(DnsName.parse("rw.example.com")),
                         Optional.empty(),
+                        Optional.empty(),
                         Duration.ofSeconds(5)),
                 bind.client(),
                 () -> ClusterState.EMPTY);
@@ -289,6 +291,7 @@ class DnsEndpointProviderIT {
                 DnsName.parse("example.org"),
                 Optional.of(DnsName.parse(name + ".example.org")),
                 Optional.empty(),
+                Optional.empty(),
                 Duration.ofSeconds(5));
     }
 
@@ -297,6 +300,7 @@ class DnsEndpointProviderIT {
                 DnsName.parse("example.org"),
                 Optional.of(DnsName.parse(cluster + "-rw.example.org")),
                 Optional.of(DnsName.parse(cluster + "-ro.example.org")),
+                Optional.empty(),
                 Duration.ofSeconds(5));
     }
 

@@ -287,6 +287,7 @@ class DnsPublicationIT {
                         DnsName.parse(zone),
                         Optional.of(DnsName.parse("orders-rw." + zone)),
                         Optional.of(DnsName.parse("orders-ro." + zone)),
+                        Optional.empty(),
                         Duration.ofSeconds(5))),
                 Optional.empty());
     }

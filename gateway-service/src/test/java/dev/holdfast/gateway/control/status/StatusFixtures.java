@@ -126,7 +126,12 @@ final class StatusFixtures {
                             .withPendingDataLossChecks(List.of(none, possible)))
                     .withPaused(Optional.of(pause))
                     .withScheduled(Optional.of(new ScheduledSwitchover(
-                            Instant.parse("2026-03-01T03:00:00Z"), new NodeId("pg-1"), Optional.empty(), "bob", ""))));
+                            Instant.parse("2026-03-01T03:00:00Z"),
+                            new NodeId("pg-1"),
+                            Optional.empty(),
+                            "bob",
+                            "",
+                            Optional.empty()))));
         });
     }
 

@@ -66,7 +66,8 @@ public final class PostgresClusterBuilder {
                 Listeners.NONE.connectTimeout(),
                 Listeners.NONE.idleTimeout(),
                 Listeners.NONE.maxConnections(),
-                Listeners.NONE.maximumLag());
+                Listeners.NONE.maximumLag(),
+                Optional.empty());
     }
 
     public PostgresClusterBuilder withListeners(Listeners declared) {
@@ -94,7 +95,8 @@ public final class PostgresClusterBuilder {
                 listeners.connectTimeout(),
                 listeners.idleTimeout(),
                 listeners.maxConnections(),
-                listeners.maximumLag()));
+                listeners.maximumLag(),
+                Optional.empty()));
     }
 
     public PostgresClusterBuilder withIdleTimeout(Duration timeout) {
@@ -105,7 +107,8 @@ public final class PostgresClusterBuilder {
                 listeners.connectTimeout(),
                 timeout,
                 listeners.maxConnections(),
-                listeners.maximumLag()));
+                listeners.maximumLag(),
+                Optional.empty()));
     }
 
     public PostgresClusterBuilder withMaxConnections(int connections) {
@@ -116,7 +119,8 @@ public final class PostgresClusterBuilder {
                 listeners.connectTimeout(),
                 listeners.idleTimeout(),
                 connections,
-                listeners.maximumLag()));
+                listeners.maximumLag(),
+                Optional.empty()));
     }
 
     /** Adds a healthy node. */

@@ -26,11 +26,6 @@ public interface ReplicaReports {
             signals = List.copyOf(signals);
             processes = List.copyOf(processes);
         }
-
-        /** Creates a report without processes. */
-        public Report(String service, List<Signal> signals) {
-            this(service, signals, List.of());
-        }
     }
 
     /** Replaces the replica's report. */

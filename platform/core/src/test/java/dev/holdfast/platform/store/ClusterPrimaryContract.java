@@ -47,7 +47,7 @@ abstract class ClusterPrimaryContract extends ImportContract {
     private static final NodeId NODE_2 = new NodeId("node-2");
 
     private static final ScheduledSwitchover SCHEDULED =
-            new ScheduledSwitchover(SOME_TIME, NODE_1, Optional.of(NODE_2), "me", "new kernel");
+            new ScheduledSwitchover(SOME_TIME, NODE_1, Optional.of(NODE_2), "me", "new kernel", Optional.empty());
 
     private static final MaintenanceTasks MAINTENANCE_TASKS = MaintenanceTasks.NONE
             .withClone(NODE_2, new MaintenanceTasks.Clone(new FencingToken(3, 14), "me", "a new disk"))
@@ -97,7 +97,7 @@ abstract class ClusterPrimaryContract extends ImportContract {
                         .withLease(Optional.of(
                                 new PrimaryState.Lease(Duration.ofSeconds(10), true, Optional.of(SOME_TIME)))))
                 .with(Optional.of(activeFailover))
-                .withPendingDataLossChecks(List.of(new PendingDataLossCheck(NODE_2, 3)))
+                .withPendingDataLossChecks(List.of(new PendingDataLossCheck(NODE_2, 3, false)))
                 .withPendingReinit(Set.of(NODE_1, NODE_2))
                 .withFailovers(List.of(SOME_TIME, SOME_TIME.plusSeconds(1)))
                 .with(MAINTENANCE_TASKS)

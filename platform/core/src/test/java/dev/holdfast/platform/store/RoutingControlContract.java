@@ -37,7 +37,14 @@ abstract class RoutingControlContract extends CoordinationContract {
                 .isInstanceOf(IllegalStateException.class);
 
         RoutingControl on = put(new RoutingControl(
-                south.id(), ControlState.ON, south.changedAt(), "me", Optional.of("repaired"), south.version()));
+                south.id(),
+                ControlState.ON,
+                RoutingControl.FULL_SHARE,
+                south.changedAt(),
+                south.changedAt(),
+                "me",
+                Optional.of("repaired"),
+                south.version()));
         assertThat(list(view -> view.routingControls())).containsExactly(shop, on);
 
         change(change -> {

@@ -96,7 +96,7 @@ class PostgresStoreFaultIT extends StoreFaultTestBase {
     void replicaReportFailsWhileCommitsWaitForStandby() throws Exception {
         PostgresForTests.Database database = new PostgresForTests.Database(
                 "jdbc:postgresql://" + server.address() + "/postgres?socketTimeout=3", "postgres", "unused");
-        ReplicaReports.Report report = new ReplicaReports.Report("health-service", List.of());
+        ReplicaReports.Report report = new ReplicaReports.Report("health-service", List.of(), List.of());
         try (PostgresStoreFixture opened = PostgresStoreFixture.open(database)) {
             opened.reports().publish("one", report);
             opened.reports().publish("one", report);

@@ -98,7 +98,7 @@ public final class PostgresStoreFixture implements AutoCloseable {
     record Replica(ClusterStateStore store, ReplicaReports reports, ReencryptionReconciler reconciler) {
 
         void report(String id) {
-            reports.publish(id, new ReplicaReports.Report("test", List.of()));
+            reports.publish(id, new ReplicaReports.Report("test", List.of(), List.of()));
         }
 
         void reencryptAll() {

@@ -121,7 +121,8 @@ class UnknownFieldsIT {
                 SHOP,
                 PrimaryRecord.initial(NODE, 1, SyncQuorum.NONE, SOME_TIME),
                 pause,
-                Optional.of(new ScheduledSwitchover(SOME_TIME, NODE, Optional.empty(), "tester", "why")),
+                Optional.of(
+                        new ScheduledSwitchover(SOME_TIME, NODE, Optional.empty(), "tester", "why", Optional.empty())),
                 HookRuns.NONE,
                 Revision.NONE));
         change.put(ClusterSpares.none(SHOP)
