@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>platform-runtime</artifactId>
     </dependency>

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.HealthCheckBuilder;
 import dev.holdfast.model.id.NodeId;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -180,18 +181,17 @@ class HedgingIT {
 
     @Test
     void forwardsErrorOfHedgeWhenFirstNodeStaysUnresponsive() {
-        HealthCheck check = new HealthCheck(
-                CheckType.HTTP,
-                "/",
-                "200",
-                Optional.empty(),
-                true,
-                Duration.ofMillis(100),
-                Optional.empty(),
-                Duration.ofMillis(100),
-                1,
-                1,
-                0.0);
+        HealthCheck check = HealthCheckBuilder.builder()
+                .type(CheckType.HTTP)
+                .path(Optional.of("/"))
+                .expectedStatus(Optional.of("200"))
+                .tlsVerify(Optional.of(true))
+                .interval(Duration.ofMillis(100))
+                .timeout(Duration.ofMillis(100))
+                .rise(1)
+                .fall(1)
+                .jitter(0.0)
+                .build();
         gateway.redeclare(
                 TestSettings.withLongTimeouts(true).with().check(check).build());
         nodes.forEach(node -> node.setBehavior(TestNode.status(404)));

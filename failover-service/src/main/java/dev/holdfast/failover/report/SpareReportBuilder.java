@@ -81,28 +81,25 @@ final class SpareReportBuilder {
         }
         boolean isBlocked = events.getLast().entry().type() == EventType.FAILOVER_BLOCKED;
         JournalEvent last = steps.getLast();
-        return new FailoverReport(
-                id,
-                cluster,
-                ended.orElse(isBlocked ? State.BLOCKED : State.RUNNING),
-                ActiveFailover.Kind.SPARE_ACTIVATION.name(),
-                stringDetail(start, "operation").orElse("unknown"),
-                start.entry().actor(),
-                Optional.empty(),
-                replacedNode,
-                ended.filter(State.COMPLETED::equals)
-                        .flatMap(state -> last.entry().node()),
-                1,
-                Optional.empty(),
-                start.at(),
-                ended.map(state -> last.at()),
-                Optional.empty(),
-                List.of(),
-                rejoined,
-                Optional.empty(),
-                FailoverReportBuilder.buildPhases(steps, ended),
-                Optional.empty(),
-                events.stream().map(event -> event.revision().value()).toList());
+        return FailoverReportCopy.builder()
+                .id(id)
+                .cluster(cluster)
+                .state(ended.orElse(isBlocked ? State.BLOCKED : State.RUNNING))
+                .kind(ActiveFailover.Kind.SPARE_ACTIVATION.name())
+                .operation(stringDetail(start, "operation").orElse("unknown"))
+                .startedBy(start.entry().actor())
+                .formerPrimary(replacedNode)
+                .primary(ended.filter(State.COMPLETED::equals)
+                        .flatMap(state -> last.entry().node()))
+                .attempts(1)
+                .startedAt(start.at())
+                .endedAt(ended.map(state -> last.at()))
+                .dataLoss(List.of())
+                .rejoined(rejoined)
+                .phases(FailoverReportBuilder.buildPhases(steps, ended))
+                .revisions(
+                        events.stream().map(event -> event.revision().value()).toList())
+                .build();
     }
 
     private static RejoinedNode toRejoinedNode(NodeId replacedNode, JournalEvent event) {

@@ -45,7 +45,8 @@ record PreviewSteps(
         return List.of(
                 BackupOperations.step(OPEN, Optional.empty(), step),
                 BackupOperations.step(AWAIT_APPROVAL, Optional.empty(), OPEN)
-                        .withParameters(Map.of(Operations.APPROVAL_PATH, RestoresController.PATH + "/{id}/approve")),
+                        .withMergedParameters(
+                                Map.of(Operations.APPROVAL_PATH, RestoresController.PATH + "/{id}/approve")),
                 BackupOperations.step(CLOSE, Optional.empty(), AWAIT_APPROVAL));
     }
 

@@ -190,15 +190,10 @@ final class VerdictReconciler {
         if (observer.live() || isExpired(view, observer)) {
             return false;
         }
-        JournalFilter since = new JournalFilter(
-                Set.of(EventType.OBSERVER_LOST),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
+        JournalFilter since = JournalFilter.ALL
+                .withTypes(Set.of(EventType.OBSERVER_LOST))
                 // The store's clock may have moved backward since then.
-                Optional.of(observer.heartbeatAt()).filter(at -> at.isBefore(view.now())),
-                Optional.empty());
+                .withFrom(Optional.of(observer.heartbeatAt()).filter(at -> at.isBefore(view.now())));
         return view.journal(since, Optional.empty(), MAX_LOSS_EVENTS).stream()
                 .map(event -> event.entry().evidence())
                 .noneMatch(evidence -> observer.id().value().equals(evidence.get(OBSERVER))

@@ -8,6 +8,7 @@ import dev.holdfast.health.observer.SimulatedWorld.Partition;
 import dev.holdfast.health.observer.SimulatedWorld.Replica;
 import dev.holdfast.health.watch.OpinionTracker;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.HealthCheckBuilder;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -681,17 +682,17 @@ class ObserverSimulationTest {
 
     private static HealthCheck check(Duration interval, Duration timeout, int fall) {
         HealthCheck defaults = HealthCheck.DEFAULT;
-        return new HealthCheck(
-                defaults.type(),
-                defaults.requestPath(),
-                defaults.expectedStatus().orElseThrow(),
-                defaults.port(),
-                defaults.verifiesTls(),
-                interval,
-                Optional.empty(),
-                timeout,
-                defaults.rise(),
-                fall,
-                defaults.jitter());
+        return HealthCheckBuilder.builder()
+                .type(defaults.type())
+                .path(Optional.of(defaults.requestPath()))
+                .expectedStatus(Optional.of(defaults.expectedStatus().orElseThrow()))
+                .port(defaults.port())
+                .tlsVerify(Optional.of(defaults.verifiesTls()))
+                .interval(interval)
+                .timeout(timeout)
+                .rise(defaults.rise())
+                .fall(fall)
+                .jitter(defaults.jitter())
+                .build();
     }
 }

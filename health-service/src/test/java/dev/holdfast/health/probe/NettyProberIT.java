@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpsServer;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.HealthCheckBuilder;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
@@ -390,18 +391,17 @@ class NettyProberIT {
     }
 
     private static HealthCheck check(CheckType type, String path, String expected, boolean verify, Duration timeout) {
-        return new HealthCheck(
-                type,
-                path,
-                expected,
-                Optional.empty(),
-                verify,
-                Duration.ofSeconds(60),
-                Optional.empty(),
-                timeout,
-                2,
-                3,
-                0.0);
+        return HealthCheckBuilder.builder()
+                .type(type)
+                .path(Optional.of(path))
+                .expectedStatus(Optional.of(expected))
+                .tlsVerify(Optional.of(verify))
+                .interval(Duration.ofSeconds(60))
+                .timeout(timeout)
+                .rise(2)
+                .fall(3)
+                .jitter(0.0)
+                .build();
     }
 
     private int serve(HttpHandler handler) throws IOException {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.HealthCheckBuilder;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -214,8 +215,17 @@ class PostgresProbeIT {
     }
 
     private String probe(Endpoint address, CheckType type, Duration timeout) {
-        HealthCheck check = new HealthCheck(
-                type, "/", "200", Optional.empty(), true, Duration.ofSeconds(60), Optional.empty(), timeout, 2, 3, 0.0);
+        HealthCheck check = HealthCheckBuilder.builder()
+                .type(type)
+                .path(Optional.of("/"))
+                .expectedStatus(Optional.of("200"))
+                .tlsVerify(Optional.of(true))
+                .interval(Duration.ofSeconds(60))
+                .timeout(timeout)
+                .rise(2)
+                .fall(3)
+                .jitter(0.0)
+                .build();
         return probe(address, check);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.HealthCheckBuilder;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -305,18 +307,19 @@ class ProbeSchedulerTest {
 
     private static HealthCheck withTimeout(Duration timeout) {
         HealthCheck defaults = HealthCheck.DEFAULT;
-        return new HealthCheck(
-                defaults.type(),
-                defaults.requestPath(),
-                defaults.expectedStatus().orElseThrow(),
-                defaults.port(),
-                defaults.verifiesTls(),
-                defaults.interval(),
-                defaults.fastInterval(),
-                timeout,
-                defaults.rise(),
-                defaults.fall(),
-                defaults.jitter());
+        return HealthCheckBuilder.builder()
+                .type(defaults.type())
+                .path(Optional.of(defaults.requestPath()))
+                .expectedStatus(Optional.of(defaults.expectedStatus().orElseThrow()))
+                .port(defaults.port())
+                .tlsVerify(Optional.of(defaults.verifiesTls()))
+                .interval(defaults.interval())
+                .fastInterval(defaults.fastInterval())
+                .timeout(timeout)
+                .rise(defaults.rise())
+                .fall(defaults.fall())
+                .jitter(defaults.jitter())
+                .build();
     }
 
     @Test

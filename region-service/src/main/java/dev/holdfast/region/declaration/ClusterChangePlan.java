@@ -102,14 +102,9 @@ public record ClusterChangePlan(
         added.forEach(node -> nodes.put(node.id(), node));
         changed.forEach(node -> nodes.put(node.after().id(), node.after()));
         assumedSynchronized.forEach(node -> nodes.put(node.id(), node));
-        return new ClusterSnapshot(
-                new Cluster(current.cluster().id(), settings, current.cluster().version()),
-                List.copyOf(nodes.values()),
-                current.health(),
-                current.primary(),
-                current.spares(),
-                current.cachePurge(),
-                current.off());
+        return current.withCluster(new Cluster(
+                        current.cluster().id(), settings, current.cluster().version()))
+                .withNodes(List.copyOf(nodes.values()));
     }
 
     public boolean isNoOp() {

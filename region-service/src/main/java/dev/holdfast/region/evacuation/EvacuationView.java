@@ -97,14 +97,8 @@ public record EvacuationView(
 
     /** Reads the journal, in which failover-service records why it rejects a switchover or failover. */
     private static Optional<String> lastRejection(StateView view, ClusterId cluster, Instant since) {
-        JournalFilter filter = new JournalFilter(
-                Set.of(EventType.FAILOVER_REJECTED),
-                Optional.empty(),
-                Optional.of(cluster),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(since),
-                Optional.empty());
+        JournalFilter filter = JournalFilter.of(Set.of(EventType.FAILOVER_REJECTED), Optional.of(cluster))
+                .withFrom(Optional.of(since));
         return view.journal(filter, Optional.empty(), 1).stream()
                 .findFirst()
                 .map(event -> event.entry().message());

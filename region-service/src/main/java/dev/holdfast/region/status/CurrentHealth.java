@@ -25,14 +25,7 @@ public final class CurrentHealth {
     /** Returns a function that replaces the stale verdicts of a cluster. */
     public static UnaryOperator<ClusterSnapshot> of(StateView view) {
         Optional<Instant> silentSince = Observer.allSilentSince(view.observers(), view.now());
-        return snapshot -> new ClusterSnapshot(
-                snapshot.cluster(),
-                snapshot.nodes(),
-                byNode(snapshot.health().values(), silentSince),
-                snapshot.primary(),
-                snapshot.spares(),
-                snapshot.cachePurge(),
-                snapshot.off());
+        return snapshot -> snapshot.withHealth(byNode(snapshot.health().values(), silentSince));
     }
 
     /** Returns the verdicts on the nodes. A node without a verdict has no entry. */

@@ -40,14 +40,7 @@ public record RecoveryTarget(
         Optional<RepositoryName> repository)
         implements RecoveryTargetBuilder.With {
 
-    public static final RecoveryTarget LATEST = new RecoveryTarget(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    public static final RecoveryTarget LATEST = RecoveryTargetBuilder.builder().build();
 
     /** Returns why the fields contradict each other, or empty if they do not. */
     public Optional<String> conflict() {

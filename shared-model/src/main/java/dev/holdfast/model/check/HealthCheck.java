@@ -141,51 +141,9 @@ public record HealthCheck(
         regions = requireNonNullElse(regions, Map.of());
     }
 
-    /** Creates a check without type-specific settings. */
-    public HealthCheck(
-            CheckType type,
-            String path,
-            String expectedStatus,
-            Optional<Integer> port,
-            Boolean tlsVerify,
-            Duration interval,
-            Optional<Duration> fastInterval,
-            Duration timeout,
-            Integer rise,
-            Integer fall,
-            Double jitter) {
-        this(
-                type,
-                Optional.ofNullable(path),
-                Optional.ofNullable(expectedStatus),
-                port,
-                Optional.ofNullable(tlsVerify),
-                interval,
-                fastInterval,
-                timeout,
-                rise,
-                fall,
-                jitter,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of());
-    }
-
     @SuppressWarnings("NullAway") // The constructor replaces null with the default.
     private static HealthCheck defaultOf(CheckType type) {
-        return new HealthCheck(
-                type, null, null, Optional.empty(), null, null, Optional.empty(), null, null, null, null);
+        return HealthCheckBuilder.builder().type(type).build();
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.holdfast.model.journal;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.Set;
 /**
  * A filter for journal events. Empty fields match all events. {@code from} is inclusive and {@code to} is exclusive.
  */
+@RecordBuilder
 public record JournalFilter(
         Set<? extends JournalEventType> types,
         Optional<RegionId> region,
@@ -17,16 +19,11 @@ public record JournalFilter(
         Optional<NodeId> node,
         Optional<String> actor,
         Optional<Instant> from,
-        Optional<Instant> to) {
+        Optional<Instant> to)
+        implements JournalFilterBuilder.With {
 
-    public static final JournalFilter ALL = new JournalFilter(
-            Set.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    public static final JournalFilter ALL =
+            JournalFilterBuilder.builder().types(Set.of()).build();
 
     public JournalFilter {
         types = Set.copyOf(types);
@@ -34,7 +31,7 @@ public record JournalFilter(
 
     /** Returns a filter for events of the given types in one cluster, or in all clusters if it is empty. */
     public static JournalFilter of(Set<? extends JournalEventType> types, Optional<ClusterId> cluster) {
-        return new JournalFilter(types, ALL.region, cluster, ALL.node, ALL.actor, ALL.from, ALL.to);
+        return ALL.withTypes(types).withCluster(cluster);
     }
 
     public boolean matches(JournalEvent event) {

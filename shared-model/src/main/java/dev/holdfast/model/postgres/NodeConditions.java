@@ -40,17 +40,13 @@ public record NodeConditions(
         Optional<List<ReplicationSlot>> replicationSlots)
         implements NodeConditionsBuilder.With {
 
-    public static final NodeConditions NONE = new NodeConditions(
-            Optional.empty(),
-            Duration.ZERO,
-            List.of(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Duration.ZERO,
-            List.of(),
-            Optional.empty());
+    public static final NodeConditions NONE = NodeConditionsBuilder.builder()
+            .applyDelay(Duration.ZERO)
+            .logicalSlots(List.of())
+            .problems(List.of())
+            .positionUnknownFor(Duration.ZERO)
+            .subscriptions(List.of())
+            .build();
 
     public NodeConditions {
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);

@@ -3,6 +3,7 @@ package dev.holdfast.model.replication;
 import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param catchingUp candidate that is fetching missing WAL before promotion, if any
  * @param awaitingPoolers true while a switchover has yet to pause the declared poolers. Otherwise absent.
  */
+@RecordBuilder
 public record ActiveFailover(
         Kind kind,
         @Identity NodeId formerPrimary,
@@ -28,7 +30,8 @@ public record ActiveFailover(
         Optional<String> allowDataLoss,
         Optional<NodeId> lastFailedCandidate,
         Optional<CatchingUp> catchingUp,
-        Optional<Boolean> awaitingPoolers) {
+        Optional<Boolean> awaitingPoolers)
+        implements ActiveFailoverBuilder.With {
 
     /** Creates a failover in which no candidate needs to catch up. */
     public ActiveFailover(
@@ -81,29 +84,7 @@ public record ActiveFailover(
                 next, formerPrimary, startedAt, cause, Optional.empty(), allowDataLoss, Optional.of(candidate));
     }
 
-    public ActiveFailover withCatchingUp(Optional<CatchingUp> next) {
-        return new ActiveFailover(
-                kind,
-                formerPrimary,
-                startedAt,
-                cause,
-                target,
-                allowDataLoss,
-                lastFailedCandidate,
-                next,
-                awaitingPoolers);
-    }
-
     public ActiveFailover withAwaitingPoolers(boolean awaiting) {
-        return new ActiveFailover(
-                kind,
-                formerPrimary,
-                startedAt,
-                cause,
-                target,
-                allowDataLoss,
-                lastFailedCandidate,
-                catchingUp,
-                awaiting ? Optional.of(true) : Optional.empty());
+        return withAwaitingPoolers(awaiting ? Optional.of(true) : Optional.empty());
     }
 }

@@ -52,33 +52,6 @@ public record PrimaryRecord(
         }
     }
 
-    /** Creates a record without maintenance tasks or pending data loss checks. */
-    public PrimaryRecord(
-            FencingToken token,
-            FailoverPhase phase,
-            Instant since,
-            PrimaryState primaryState,
-            Optional<ActiveFailover> activeFailover,
-            Optional<Rejection> blocked,
-            Set<NodeId> pendingReinit,
-            List<Instant> failovers,
-            Instant notBefore) {
-        this(
-                token,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                failovers,
-                notBefore,
-                MaintenanceTasks.NONE,
-                List.of(),
-                DriftStatus.NONE,
-                FailoverSlots.NONE);
-    }
-
     /** Returns the record of a cluster whose primary runs with the desired quorum, which is not yet guaranteed. */
     public static PrimaryRecord initial(NodeId primary, int timeline, SyncQuorum desired, Instant now) {
         return new PrimaryRecord(
@@ -101,7 +74,11 @@ public record PrimaryRecord(
                 Optional.empty(),
                 Set.of(),
                 List.of(),
-                Instant.EPOCH);
+                Instant.EPOCH,
+                MaintenanceTasks.NONE,
+                List.of(),
+                DriftStatus.NONE,
+                FailoverSlots.NONE);
     }
 
     public PrimaryRecord transitionTo(FailoverPhase next, Instant now, Optional<Rejection> reason) {

@@ -18,6 +18,7 @@ import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.Route;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +85,7 @@ public record ClusterState(
      *     was requested before they saw it
      * @param off the regions in which routing controls have disabled traffic to the cluster's nodes
      */
+    @RecordBuilder
     public record ClusterSnapshot(
             Cluster cluster,
             List<Node> nodes,
@@ -91,7 +93,8 @@ public record ClusterState(
             Optional<ClusterPrimary> primary,
             Optional<ClusterSpares> spares,
             Optional<Revision> cachePurge,
-            Set<RegionId> off) {
+            Set<RegionId> off)
+            implements ClusterStateClusterSnapshotBuilder.With {
 
         /** The share of a healthy node with weight 1. Weights are integers, so they are scaled to allow fractions. */
         public static final int FULL_SHARE = 100;
@@ -109,22 +112,11 @@ public record ClusterState(
         }
 
         public ClusterSnapshot with(Optional<ClusterSpares> known) {
-            return new ClusterSnapshot(cluster, nodes, health, primary, known, cachePurge, off);
-        }
-
-        /** Returns a copy that contains only the given nodes. */
-        public ClusterSnapshot withNodes(List<Node> subset) {
-            return new ClusterSnapshot(cluster, subset, health, primary, spares, cachePurge, off);
-        }
-
-        public ClusterSnapshot withCachePurge(Optional<Revision> purge) {
-            return new ClusterSnapshot(cluster, nodes, health, primary, spares, purge, off);
+            return withSpares(known);
         }
 
         public ClusterSnapshot withDisabledRegions(Set<RegionId> regions) {
-            return regions.equals(off)
-                    ? this
-                    : new ClusterSnapshot(cluster, nodes, health, primary, spares, cachePurge, regions);
+            return regions.equals(off) ? this : withOff(regions);
         }
 
         /**

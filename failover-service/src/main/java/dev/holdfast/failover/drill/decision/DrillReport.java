@@ -7,6 +7,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.StepState;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,6 +34,7 @@ import java.util.Optional;
  * @param notes what a live drill has left changed
  * @param version revision of the last change to this resource
  */
+@RecordBuilder
 public record DrillReport(
         OperationId id,
         DrPlanId plan,
@@ -48,7 +50,8 @@ public record DrillReport(
         Measurement rpo,
         List<Step> steps,
         List<String> notes,
-        Revision version) {
+        Revision version)
+        implements DrillReportBuilder.With {
 
     public static final ResourceType<DrillReport> TYPE = ResourceType.of(
             "drill-report", DrillReport.class, DrillReport::key, DrillReport::version, DrillReport::withVersion);
@@ -120,24 +123,5 @@ public record DrillReport(
     /** Returns the parts of the key, which sorts the reports of a plan by their start. */
     public List<?> key() {
         return List.of(plan, startedAt.toEpochMilli(), id);
-    }
-
-    public DrillReport withVersion(Revision newVersion) {
-        return new DrillReport(
-                id,
-                plan,
-                planVersion,
-                mode,
-                state,
-                startedBy,
-                reason,
-                startedAt,
-                endedAt,
-                outcome,
-                rto,
-                rpo,
-                steps,
-                notes,
-                newVersion);
     }
 }

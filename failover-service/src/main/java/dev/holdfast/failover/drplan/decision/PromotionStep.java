@@ -110,14 +110,8 @@ public final class PromotionStep extends DeclaredStep {
     }
 
     private boolean wasLossless() {
-        JournalFilter filter = new JournalFilter(
-                Set.of(EventType.FAILOVER_PROMOTING),
-                Optional.empty(),
-                Optional.of(promotion.cluster()),
-                Optional.empty(),
-                Optional.empty(),
-                stored(STARTED_AT).map(Instant::parse),
-                Optional.empty());
+        JournalFilter filter = JournalFilter.of(Set.of(EventType.FAILOVER_PROMOTING), Optional.of(promotion.cluster()))
+                .withFrom(stored(STARTED_AT).map(Instant::parse));
         List<JournalEvent> promotions = snapshot.view().journal(filter, Optional.empty(), MAX_PROMOTIONS);
         return !promotions.isEmpty()
                 && promotions.stream()

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.maintenance.api;
 
-import dev.holdfast.failover.maintenance.decision.OperationParameters;
+import dev.holdfast.failover.maintenance.decision.OperationParametersBuilder;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.maintenance.decision.OperationType;
 import dev.holdfast.model.id.ClusterId;
@@ -118,15 +118,14 @@ class OperationStartController {
             @Valid @RequestBody(required = false) @Nullable ServerRestartRequest body,
             WriteRequest write) {
         ServerRestartRequest request = body == null ? ServerRestartRequest.EMPTY : body;
-        var parameters = new OperationParameters(
-                request.reason(),
-                force,
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                request.restartTimeout(),
-                request.healthyTimeout(),
-                Optional.of(request.primary()));
+        var parameters = OperationParametersBuilder.builder()
+                .reason(request.reason())
+                .force(force)
+                .nodes(List.of())
+                .restartTimeout(request.restartTimeout())
+                .healthyTimeout(request.healthyTimeout())
+                .primary(Optional.of(request.primary()))
+                .build();
         OperationSpec spec = new OperationSpec(OperationType.RESTART, Optional.of(id), parameters);
         return start(write, request, spec, clusterOfNode(id, write));
     }
@@ -144,15 +143,15 @@ class OperationStartController {
             @Valid @RequestBody(required = false) @Nullable RollingRestartRequest body,
             WriteRequest write) {
         RollingRestartRequest request = body == null ? RollingRestartRequest.EMPTY : body;
-        var parameters = new OperationParameters(
-                request.reason(),
-                force,
-                Optional.of(request.maxUnavailable()),
-                request.nodes(),
-                Optional.empty(),
-                request.restartTimeout(),
-                request.healthyTimeout(),
-                request.primary());
+        var parameters = OperationParametersBuilder.builder()
+                .reason(request.reason())
+                .force(force)
+                .maxUnavailable(Optional.of(request.maxUnavailable()))
+                .nodes(request.nodes())
+                .restartTimeout(request.restartTimeout())
+                .healthyTimeout(request.healthyTimeout())
+                .primary(request.primary())
+                .build();
         OperationSpec spec = new OperationSpec(OperationType.ROLLING_RESTART, Optional.empty(), parameters);
         return start(write, request, spec, change -> {
             Cluster cluster = commands.requireCluster(change, id);
@@ -164,15 +163,12 @@ class OperationStartController {
     private ResponseEntity<?> startOnNode(
             OperationType type, NodeId id, @Nullable NodeOperationRequest body, boolean force, WriteRequest write) {
         NodeOperationRequest request = body == null ? NodeOperationRequest.EMPTY : body;
-        var parameters = new OperationParameters(
-                request.reason(),
-                force,
-                Optional.empty(),
-                List.of(),
-                request.timeout(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        var parameters = OperationParametersBuilder.builder()
+                .reason(request.reason())
+                .force(force)
+                .nodes(List.of())
+                .timeout(request.timeout())
+                .build();
         OperationSpec spec = new OperationSpec(type, Optional.of(id), parameters);
         return start(write, request, spec, clusterOfNode(id, write));
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.id.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param healthyTimeout how long to wait for a restarted node to receive traffic or to replicate
  * @param primary how to restart the primary; set only for restarts in a PostgreSQL cluster
  */
+@RecordBuilder
 public record OperationParameters(
         Optional<String> reason,
         boolean force,

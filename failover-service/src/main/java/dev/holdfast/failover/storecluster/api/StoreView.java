@@ -15,6 +15,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,7 @@ import java.util.Optional;
  * @param nodes the three nodes, as the responding replica sees them
  * @param events up to 50 recent decisions, oldest first
  */
+@RecordBuilder
 public record StoreView(
         boolean managed,
         Optional<String> recordLocation,
@@ -46,18 +48,11 @@ public record StoreView(
         List<StoreNodeView> nodes,
         List<StoreEvent> events) {
 
-    static final StoreView UNMANAGED = new StoreView(
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            List.of());
+    static final StoreView UNMANAGED = StoreViewBuilder.builder()
+            .problems(List.of())
+            .nodes(List.of())
+            .events(List.of())
+            .build();
 
     /**
      * A node of the store cluster.

@@ -13,6 +13,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.NodeRole;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +30,15 @@ import java.util.Optional;
  * @param regions status of each region
  * @param clusters status of each cluster
  */
+@RecordBuilder
 public record StatusView(
         Revision tableRevision,
         boolean storeReachable,
         Optional<Instant> observersSilentSince,
         Optional<PauseStatus> globalPause,
         List<RegionStatus> regions,
-        List<ClusterStatus> clusters) {
+        List<ClusterStatus> clusters)
+        implements StatusViewBuilder.With {
 
     public StatusView {
         regions = List.copyOf(regions);
@@ -44,17 +47,11 @@ public record StatusView(
 
     /** Returns a copy without the counters that change with every request. */
     StatusView withoutCounts() {
-        return new StatusView(
-                tableRevision,
-                storeReachable,
-                observersSilentSince,
-                globalPause,
-                regions,
-                clusters.stream()
-                        .map(cluster -> cluster.withMembers(cluster.members().stream()
-                                .map(node -> node.withOutstanding(0))
-                                .toList()))
-                        .toList());
+        return withClusters(clusters.stream()
+                .map(cluster -> cluster.withMembers(cluster.members().stream()
+                        .map(node -> node.withOutstanding(0))
+                        .toList()))
+                .toList());
     }
 
     /**
@@ -92,6 +89,7 @@ public record StatusView(
      *     count as failed checks.
      * @param members nodes, sorted by ID
      */
+    @RecordBuilder
     public record ClusterStatus(
             ClusterId id,
             int nodes,
@@ -102,15 +100,11 @@ public record StatusView(
             Optional<PrimaryStatus> primary,
             Optional<SparesStatus> spares,
             Optional<ClusterId> lostDependency,
-            List<NodeStatus> members) {
+            List<NodeStatus> members)
+            implements StatusViewClusterStatusBuilder.With {
 
         public ClusterStatus {
             members = List.copyOf(members);
-        }
-
-        ClusterStatus withMembers(List<NodeStatus> newMembers) {
-            return new ClusterStatus(
-                    id, nodes, healthy, takingTraffic, down, panic, primary, spares, lostDependency, newMembers);
         }
     }
 
@@ -136,6 +130,7 @@ public record StatusView(
      * @param outstanding number of in-flight requests from this gateway
      * @param ejectedUntil end of the node's ejection by this gateway. Absent unless ejected.
      */
+    @RecordBuilder
     public record NodeStatus(
             NodeId id,
             RegionId region,
@@ -151,25 +146,6 @@ public record StatusView(
             Optional<String> reason,
             boolean takesTraffic,
             int outstanding,
-            Optional<Instant> ejectedUntil) {
-
-        NodeStatus withOutstanding(int newOutstanding) {
-            return new NodeStatus(
-                    id,
-                    region,
-                    zone,
-                    address,
-                    weight,
-                    role,
-                    adminState,
-                    phase,
-                    health,
-                    degraded,
-                    since,
-                    reason,
-                    takesTraffic,
-                    newOutstanding,
-                    ejectedUntil);
-        }
-    }
+            Optional<Instant> ejectedUntil)
+            implements StatusViewNodeStatusBuilder.With {}
 }

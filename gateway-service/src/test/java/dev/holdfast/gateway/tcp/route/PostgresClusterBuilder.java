@@ -14,8 +14,11 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.DriftStatus;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FailoverSlots;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
@@ -214,7 +217,11 @@ public final class PostgresClusterBuilder {
                 blocked,
                 pendingReinit.stream().map(NodeId::new).collect(Collectors.toSet()),
                 List.of(),
-                Instant.EPOCH);
+                Instant.EPOCH,
+                MaintenanceTasks.NONE,
+                List.of(),
+                DriftStatus.NONE,
+                FailoverSlots.NONE);
     }
 
     /** Returns the primary as the routing feed sends it. */

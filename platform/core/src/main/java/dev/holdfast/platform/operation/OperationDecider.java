@@ -135,7 +135,7 @@ public final class OperationDecider<A> {
     }
 
     private boolean advanceRunning(OperationStep step, StepHandler<A> handler) {
-        OperationStep checkpointed = step.withParameters(handler.checkpoint());
+        OperationStep checkpointed = step.withMergedParameters(handler.checkpoint());
         if (!checkpointed.equals(step)) {
             run(checkpointed, handler);
             return true;

@@ -1,6 +1,7 @@
 package dev.holdfast.platform.store.operation;
 
 import dev.holdfast.model.id.Revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param outcome a human-readable reason for the result; empty until the operation ends
  * @param version the revision of the last change
  */
+@RecordBuilder
 public record Operation(
         OperationId id,
         String type,
@@ -31,7 +33,8 @@ public record Operation(
         Instant startedAt,
         Optional<Instant> endedAt,
         Optional<String> outcome,
-        Revision version) {
+        Revision version)
+        implements OperationBuilder.With {
 
     public Operation {
         locks = List.copyOf(locks);
@@ -45,54 +48,18 @@ public record Operation(
     }
 
     public Operation with(OperationState newState, List<OperationStep> newSteps) {
-        return copy(newState, newSteps, endedAt, outcome, version);
+        return with().state(newState).steps(newSteps).build();
     }
 
     public Operation ended(OperationState finalState, Instant at, String finalOutcome) {
-        return copy(finalState, steps, Optional.of(at), Optional.of(finalOutcome), version);
+        return with().state(finalState)
+                .endedAt(Optional.of(at))
+                .outcome(Optional.of(finalOutcome))
+                .build();
     }
 
     /** Returns a copy with other locks and parameters. No other unfinished operation may hold one of the locks. */
     public Operation redefined(List<String> newLocks, Map<String, Object> newParameters) {
-        return new Operation(
-                id,
-                type,
-                subject,
-                newLocks,
-                parent,
-                state,
-                newParameters,
-                steps,
-                startedBy,
-                startedAt,
-                endedAt,
-                outcome,
-                version);
-    }
-
-    public Operation withVersion(Revision newVersion) {
-        return copy(state, steps, endedAt, outcome, newVersion);
-    }
-
-    private Operation copy(
-            OperationState state,
-            List<OperationStep> steps,
-            Optional<Instant> endedAt,
-            Optional<String> outcome,
-            Revision version) {
-        return new Operation(
-                id,
-                type,
-                subject,
-                locks,
-                parent,
-                state,
-                parameters,
-                steps,
-                startedBy,
-                startedAt,
-                endedAt,
-                outcome,
-                version);
+        return with().locks(newLocks).parameters(newParameters).build();
     }
 }

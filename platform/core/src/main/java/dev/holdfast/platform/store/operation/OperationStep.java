@@ -2,6 +2,7 @@ package dev.holdfast.platform.store.operation;
 
 import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param awaitingApproval whether the step is running until an operator confirms it
  * @param detail a human-readable status
  */
+@RecordBuilder
 public record OperationStep(
         @Identity String id,
         String kind,
@@ -32,7 +34,8 @@ public record OperationStep(
         boolean awaitingApproval,
         Optional<Instant> startedAt,
         Optional<Instant> endedAt,
-        String detail) {
+        String detail)
+        implements OperationStepBuilder.With {
 
     public OperationStep {
         parameters = Map.copyOf(parameters);
@@ -57,72 +60,37 @@ public record OperationStep(
     }
 
     public OperationStep compensating(OperationStep undone) {
-        return new OperationStep(
-                id,
-                kind,
-                node,
-                parameters,
-                List.of(undone.id),
-                true,
-                state,
-                attempts,
-                false,
-                startedAt,
-                endedAt,
-                detail);
+        return with().dependsOn(List.of(undone.id))
+                .compensation(true)
+                .awaitingApproval(false)
+                .build();
     }
 
     /** Returns a copy in which these parameters are added or replaced. */
-    public OperationStep withParameters(Map<String, ?> values) {
+    public OperationStep withMergedParameters(Map<String, ?> values) {
         Map<String, Object> merged = new HashMap<>(parameters);
         merged.putAll(values);
-        return new OperationStep(
-                id,
-                kind,
-                node,
-                merged,
-                dependsOn,
-                compensation,
-                state,
-                attempts,
-                awaitingApproval,
-                startedAt,
-                endedAt,
-                detail);
+        return with().parameters(merged).build();
     }
 
     /** Returns the step as running. A pending step starts a new attempt; a running step keeps its start time. */
     public OperationStep running(Instant now, boolean approval, String status) {
         boolean starts = state == StepState.PENDING;
-        return new OperationStep(
-                id,
-                kind,
-                node,
-                parameters,
-                dependsOn,
-                compensation,
-                StepState.RUNNING,
-                starts ? attempts + 1 : attempts,
-                approval,
-                starts ? Optional.of(now) : startedAt,
-                Optional.empty(),
-                status);
+        return with().state(StepState.RUNNING)
+                .attempts(starts ? attempts + 1 : attempts)
+                .awaitingApproval(approval)
+                .startedAt(starts ? Optional.of(now) : startedAt)
+                .endedAt(Optional.empty())
+                .detail(status)
+                .build();
     }
 
     /** Ends the current attempt, if any. The state {@code PENDING} leaves the step to be retried. */
     public OperationStep ended(StepState to, Instant now, String status) {
-        return new OperationStep(
-                id,
-                kind,
-                node,
-                parameters,
-                dependsOn,
-                compensation,
-                to,
-                attempts,
-                false,
-                startedAt,
-                Optional.of(now),
-                status);
+        return with().state(to)
+                .awaitingApproval(false)
+                .endedAt(Optional.of(now))
+                .detail(status)
+                .build();
     }
 }
