@@ -111,7 +111,8 @@ final class EvacuationService {
     }
 
     /** @param impact the current estimate of the impact of losing the region */
-    ResponseEntity<?> start(StateChange change, RegionId region, EvacuationRequest request, EvacuationImpact impact) {
+    ResponseEntity<EvacuationView> start(
+            StateChange change, RegionId region, EvacuationRequest request, EvacuationImpact impact) {
         if (change.region(region).isEmpty()) {
             throw RegionService.notFoundProblem(region);
         }
@@ -157,7 +158,7 @@ final class EvacuationService {
         }
     }
 
-    ResponseEntity<?> applyAction(
+    ResponseEntity<EvacuationView> applyAction(
             StateChange change,
             Preconditions preconditions,
             EvacuationId id,
@@ -188,7 +189,7 @@ final class EvacuationService {
     }
 
     /** Returns 202 Accepted with a {@code Location} header at which the client can track progress. */
-    private static ResponseEntity<?> acceptedResponse(StateView view, Evacuation evacuation) {
+    private static ResponseEntity<EvacuationView> acceptedResponse(StateView view, Evacuation evacuation) {
         return ResponseEntity.accepted()
                 .header("Location", "/api/v1/evacuations/" + evacuation.id())
                 .eTag(VersionTag.of(evacuation.version()))

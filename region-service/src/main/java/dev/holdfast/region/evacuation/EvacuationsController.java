@@ -23,8 +23,6 @@ import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RegionService;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -110,14 +108,9 @@ class EvacuationsController {
     @Operation(operationId = "evacuateRegion", summary = "Evacuate a region", description = """
             Moves traffic to the other regions in stages, while they are healthy and have capacity, and switches \
             database primaries over. A dry run shows the impact.""")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = EvacuationRequest.class)))
-    @ApiResponse(
-            responseCode = "202",
-            description = "Started",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = EvacuationView.class)))
-    ResponseEntity<?> start(@PathVariable RegionId region, @RequestBody EvacuationRequest body, WriteRequest request) {
+    @ApiResponse(responseCode = "202", description = "Started")
+    ResponseEntity<EvacuationView> start(
+            @PathVariable RegionId region, @RequestBody EvacuationRequest body, WriteRequest request) {
         Observation observed = monitor.observe();
         return writes.execute(
                 request,
@@ -131,22 +124,16 @@ class EvacuationsController {
             operationId = "pauseEvacuation",
             summary = "Pause an evacuation",
             description = "Also suspends the automatic failback of a failed region.")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Paused",
-            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
-    ResponseEntity<?> pause(
+    @ApiResponse(responseCode = "202", description = "Paused")
+    ResponseEntity<EvacuationView> pause(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, EvacuationCommand.PAUSE, body, request);
     }
 
     @PostMapping(path = "/evacuations/{id}/resume", consumes = JSON, produces = JSON)
     @Operation(operationId = "resumeEvacuation", summary = "Resume an evacuation")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Resumed",
-            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
-    ResponseEntity<?> resume(
+    @ApiResponse(responseCode = "202", description = "Resumed")
+    ResponseEntity<EvacuationView> resume(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, EvacuationCommand.RESUME, body, request);
     }
@@ -156,11 +143,8 @@ class EvacuationsController {
             operationId = "failBackToRegion",
             summary = "Fail back to a region",
             description = "Restores traffic in stages while the region is healthy. Primaries do not move back.")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Accepted",
-            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
-    ResponseEntity<?> failBack(
+    @ApiResponse(responseCode = "202", description = "Accepted")
+    ResponseEntity<EvacuationView> failBack(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, EvacuationCommand.FAILBACK, body, request);
     }
@@ -170,16 +154,13 @@ class EvacuationsController {
             operationId = "abortEvacuation",
             summary = "Abort an evacuation",
             description = "Restores all traffic at once. For a fully evacuated region, fail back instead.")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Aborted",
-            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
-    ResponseEntity<?> abort(
+    @ApiResponse(responseCode = "202", description = "Aborted")
+    ResponseEntity<EvacuationView> abort(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, EvacuationCommand.ABORT, body, request);
     }
 
-    private ResponseEntity<?> applyAction(
+    private ResponseEntity<EvacuationView> applyAction(
             EvacuationId id, EvacuationCommand action, DeploymentActionRequest body, WriteRequest request) {
         return writes.execute(
                 request,

@@ -14,7 +14,7 @@ public final class ResourceResponses {
     private ResourceResponses() {}
 
     /** Returns 201 if the resource is new, and 200 otherwise. */
-    public static ResponseEntity<?> createdOrUpdated(Optional<?> before, Object view, Revision version) {
+    public static <T> ResponseEntity<T> createdOrUpdated(Optional<?> before, T view, Revision version) {
         return ResponseEntity.status(before.isEmpty() ? HttpStatus.CREATED : HttpStatus.OK)
                 .eTag(VersionTag.of(version))
                 .body(view);

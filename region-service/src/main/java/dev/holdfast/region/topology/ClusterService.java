@@ -99,7 +99,7 @@ final class ClusterService {
     }
 
     /** Creates or replaces a cluster. A masked secret in the declaration refers to the stored one. */
-    ResponseEntity<?> declare(
+    ResponseEntity<ClusterView> declare(
             StateChange change, Preconditions preconditions, ClusterId id, Validated submitted, Overrides overrides) {
         Optional<Cluster> existing = change.cluster(id);
         preconditions.require("cluster " + id, existing.map(Cluster::version));
@@ -185,7 +185,7 @@ final class ClusterService {
     }
 
     /** @param prepared computed outside the transaction; used unless the declaration has changed since */
-    ResponseEntity<?> patch(
+    ResponseEntity<ClusterView> patch(
             StateChange change,
             Preconditions preconditions,
             ClusterId id,

@@ -2,8 +2,6 @@ package dev.holdfast.region.topology;
 
 import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
 import static dev.holdfast.region.request.DocumentMediaTypes.MERGE_PATCH;
-import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.ClusterView;
@@ -12,6 +10,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.declaration.Confirmation;
@@ -32,7 +31,6 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -82,10 +80,7 @@ class ClustersController {
         return ResourceResponses.withEtag(response, cluster.version(), cluster);
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}")
     @Operation(operationId = "putCluster", summary = "Create or replace a cluster", description = """
             Omitted fields take their defaults, except that nodes retain their `adminState`. Omitted nodes are \
             removed without interrupting in-flight requests. A new or moved node receives traffic after it passes \
@@ -96,15 +91,9 @@ class ClustersController {
                 @Content(mediaType = JSON, schema = @Schema(implementation = ClusterSpec.class)),
                 @Content(mediaType = YAML, schema = @Schema(implementation = ClusterSpec.class))
             })
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated cluster",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new cluster",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
-    ResponseEntity<?> declare(
+    @ApiResponse(responseCode = "200", description = "The updated cluster")
+    @ApiResponse(responseCode = "201", description = "The new cluster")
+    ResponseEntity<ClusterView> declare(
             @PathVariable ClusterId id,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = NodesController.REASON_DESCRIPTION) @RequestParam Optional<String> reason,
@@ -129,11 +118,8 @@ class ClustersController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = ClusterSpec.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated cluster",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
-    ResponseEntity<?> patch(
+    @ApiResponse(responseCode = "200", description = "The updated cluster")
+    ResponseEntity<ClusterView> patch(
             @PathVariable ClusterId id,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = NodesController.REASON_DESCRIPTION) @RequestParam Optional<String> reason,

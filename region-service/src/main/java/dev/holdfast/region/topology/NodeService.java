@@ -85,7 +85,7 @@ final class NodeService {
      * @param forceReason the reason for taking even the last serving node out of service; present only if the caller is
      *     authorized to force this
      */
-    ResponseEntity<?> declare(
+    ResponseEntity<NodeView> declare(
             StateChange change,
             Preconditions preconditions,
             NodeId id,
@@ -132,7 +132,7 @@ final class NodeService {
         return toResponse(change, existing, stored);
     }
 
-    ResponseEntity<?> patch(
+    ResponseEntity<NodeView> patch(
             StateChange change, Preconditions preconditions, NodeId id, JsonNode patch, Optional<String> forceReason) {
         NodeSpec current = NodeMapper.toDeclaration(require(change, id));
         NodeSpec patched = documents.applyPatch(current, patch, NodeSpec.class);
@@ -160,7 +160,7 @@ final class NodeService {
     }
 
     /** {@code force} takes even the last serving node out of service; the caller must already be authorized. */
-    ResponseEntity<?> setAdminState(
+    ResponseEntity<NodeView> setAdminState(
             StateChange change, Preconditions preconditions, NodeId id, AdminStateRequest request, boolean force) {
         Node node = require(change, id);
         preconditions.require("node " + id, Optional.of(node.version()));
@@ -216,7 +216,7 @@ final class NodeService {
         return view.clusterSnapshot(node.cluster()).orElseThrow();
     }
 
-    private static ResponseEntity<?> toResponse(StateView view, Optional<Node> before, Node node) {
+    private static ResponseEntity<NodeView> toResponse(StateView view, Optional<Node> before, Node node) {
         return ResourceResponses.createdOrUpdated(before, toView(view, node), node.version());
     }
 }

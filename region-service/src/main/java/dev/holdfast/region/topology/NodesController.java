@@ -2,8 +2,6 @@ package dev.holdfast.region.topology;
 
 import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
 import static dev.holdfast.region.request.DocumentMediaTypes.MERGE_PATCH;
-import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.AdminStateRequest;
@@ -19,6 +17,7 @@ import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -45,7 +44,6 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -103,10 +101,7 @@ class NodesController {
         return ResourceResponses.withEtag(response, node.version(), node);
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}")
     @Operation(operationId = "putNode", summary = "Create or replace a node", description = """
             A new or moved node receives traffic after it passes its health check and synchronization hook. Taking \
             the last serving node out of service requires `force`.""")
@@ -116,15 +111,9 @@ class NodesController {
                 @Content(mediaType = JSON, schema = @Schema(implementation = NodeSpec.class)),
                 @Content(mediaType = YAML, schema = @Schema(implementation = NodeSpec.class))
             })
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated node",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new node",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
-    ResponseEntity<?> declare(
+    @ApiResponse(responseCode = "200", description = "The updated node")
+    @ApiResponse(responseCode = "201", description = "The new node")
+    ResponseEntity<NodeView> declare(
             @PathVariable NodeId id,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = REASON_DESCRIPTION) @RequestParam Optional<String> reason,
@@ -148,11 +137,8 @@ class NodesController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = NodeSpec.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated node",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
-    ResponseEntity<?> patch(
+    @ApiResponse(responseCode = "200", description = "The updated node")
+    ResponseEntity<NodeView> patch(
             @PathVariable NodeId id,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = REASON_DESCRIPTION) @RequestParam Optional<String> reason,
@@ -180,22 +166,13 @@ class NodesController {
                 request, Optional.empty(), change -> service.delete(change, request.preconditions(), id, forceReason));
     }
 
-    @PutMapping(
-            path = "/{id}/admin-state",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}/admin-state")
     @Operation(operationId = "setNodeAdminState", summary = "Set node admin state", description = """
             Takes effect immediately. Use the drain, maintenance and enable operations to track completion. A node \
             that leaves `MAINTENANCE` synchronizes again. Taking the last serving node out of service requires \
             `force`.""")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = AdminStateRequest.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated node",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
-    ResponseEntity<?> setAdminState(
+    @ApiResponse(responseCode = "200", description = "The updated node")
+    ResponseEntity<NodeView> setAdminState(
             @PathVariable NodeId id,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @RequestBody AdminStateRequest body,

@@ -65,7 +65,8 @@ public final class RegionService {
                 .toList();
     }
 
-    ResponseEntity<?> declare(StateChange change, Preconditions preconditions, RegionId id, RegionSpec declared) {
+    ResponseEntity<RegionView> declare(
+            StateChange change, Preconditions preconditions, RegionId id, RegionSpec declared) {
         Optional<Region> existing = change.region(id);
         preconditions.require("region " + id, existing.map(Region::version));
         List<Node> nodes = nodesIn(change, id);
@@ -94,7 +95,7 @@ public final class RegionService {
         return ResourceResponses.createdOrUpdated(existing, viewOf(change, stored, nodes), stored.version());
     }
 
-    ResponseEntity<?> patch(StateChange change, Preconditions preconditions, RegionId id, JsonNode patch) {
+    ResponseEntity<RegionView> patch(StateChange change, Preconditions preconditions, RegionId id, JsonNode patch) {
         RegionSpec patched = documents.applyPatch(toDeclaration(require(change, id)), patch, RegionSpec.class);
         return declare(change, preconditions, id, patched);
     }

@@ -2,8 +2,6 @@ package dev.holdfast.region.topology;
 
 import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
 import static dev.holdfast.region.request.DocumentMediaTypes.MERGE_PATCH;
-import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.Page;
@@ -12,6 +10,7 @@ import dev.holdfast.api.RegionView;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.request.Pagination;
@@ -30,7 +29,6 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -72,10 +70,7 @@ class RegionsController {
         return ResourceResponses.withEtag(response, region.version(), region);
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}")
     @Operation(operationId = "putRegion", summary = "Create or replace a region")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
@@ -83,15 +78,10 @@ class RegionsController {
                 @Content(mediaType = JSON, schema = @Schema(implementation = RegionSpec.class)),
                 @Content(mediaType = YAML, schema = @Schema(implementation = RegionSpec.class))
             })
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated region",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new region",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
-    ResponseEntity<?> declare(@PathVariable RegionId id, @RequestBody RegionSpec declaration, WriteRequest request) {
+    @ApiResponse(responseCode = "200", description = "The updated region")
+    @ApiResponse(responseCode = "201", description = "The new region")
+    ResponseEntity<RegionView> declare(
+            @PathVariable RegionId id, @RequestBody RegionSpec declaration, WriteRequest request) {
         return writes.execute(
                 request,
                 Optional.of(declaration),
@@ -109,11 +99,8 @@ class RegionsController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = RegionSpec.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated region",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
-    ResponseEntity<?> patch(@PathVariable RegionId id, @RequestBody JsonNode patch, WriteRequest request) {
+    @ApiResponse(responseCode = "200", description = "The updated region")
+    ResponseEntity<RegionView> patch(@PathVariable RegionId id, @RequestBody JsonNode patch, WriteRequest request) {
         return writes.execute(
                 request, Optional.of(patch), change -> service.patch(change, request.preconditions(), id, patch));
     }

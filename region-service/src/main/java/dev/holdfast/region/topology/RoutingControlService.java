@@ -97,7 +97,7 @@ public final class RoutingControlService {
                 .orElse(Revision.NONE);
     }
 
-    ResponseEntity<?> set(
+    ResponseEntity<RoutingControlView> set(
             StateChange change,
             Preconditions preconditions,
             RoutingControlId id,

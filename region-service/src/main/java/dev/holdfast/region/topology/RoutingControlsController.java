@@ -13,6 +13,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -22,8 +23,6 @@ import dev.holdfast.region.safety.SafetyRuleId;
 import dev.holdfast.region.topology.RoutingControlService.Overrides;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -35,7 +34,6 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -103,22 +101,13 @@ class RoutingControlsController {
         return ResourceResponses.withEtag(response, control.version(), control);
     }
 
-    @PutMapping(
-            path = "/{region}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{region}")
     @Operation(
             operationId = "setRegionRoutingControl",
             summary = "Set a region routing control",
             description = EFFECT_DESCRIPTION)
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlRequest.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated control",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlView.class)))
-    ResponseEntity<?> setRegionControl(
+    @ApiResponse(responseCode = "200", description = "The updated control")
+    ResponseEntity<RoutingControlView> setRegionControl(
             @PathVariable RegionId region,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = OVERRIDE_DESCRIPTION) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,
@@ -128,22 +117,13 @@ class RoutingControlsController {
                 RoutingControlId.of(region), body, authorizeOverrides(force, override, body.reason()), request);
     }
 
-    @PutMapping(
-            path = "/{region}/{cluster}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{region}/{cluster}")
     @Operation(
             operationId = "setClusterRoutingControl",
             summary = "Set a cluster routing control",
             description = EFFECT_DESCRIPTION)
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlRequest.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated control",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlView.class)))
-    ResponseEntity<?> setClusterControl(
+    @ApiResponse(responseCode = "200", description = "The updated control")
+    ResponseEntity<RoutingControlView> setClusterControl(
             @PathVariable RegionId region,
             @PathVariable ClusterId cluster,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
@@ -157,7 +137,7 @@ class RoutingControlsController {
                 request);
     }
 
-    private ResponseEntity<?> setControl(
+    private ResponseEntity<RoutingControlView> setControl(
             RoutingControlId id, RoutingControlRequest body, Overrides overrides, WriteRequest request) {
         return writes.execute(
                 request,
@@ -172,9 +152,6 @@ class RoutingControlsController {
             operationId = "setSeveralRoutingControls",
             summary = "Set several routing controls",
             description = "Applies all changes atomically. " + EFFECT_DESCRIPTION)
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlsRequest.class)))
     @ApiResponse(responseCode = "200", description = "The updated controls")
     ResponseEntity<?> setControls(
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,

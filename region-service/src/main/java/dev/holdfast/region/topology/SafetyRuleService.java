@@ -69,7 +69,7 @@ final class SafetyRuleService {
                 });
     }
 
-    ResponseEntity<?> declare(
+    ResponseEntity<SafetyRuleView> declare(
             StateChange change, Preconditions preconditions, SafetyRuleId id, SafetyRuleSpec declared) {
         if (id.equals(SafetyRule.ONE_REGION)) {
             // A client that puts back every rule that it has read also sends this one.
@@ -97,7 +97,7 @@ final class SafetyRuleService {
         return ResourceResponses.createdOrUpdated(existing, readView(change, id), stored.version());
     }
 
-    ResponseEntity<?> setMasterSwitch(
+    ResponseEntity<SafetyRuleView> setMasterSwitch(
             StateChange change, Preconditions preconditions, SafetyRuleId id, MasterSwitchRequest request) {
         SafetyRule rule = find(change, id).orElseThrow(() -> notFoundProblem(id));
         preconditions.require("safety rule " + id, Optional.of(rule.version()));

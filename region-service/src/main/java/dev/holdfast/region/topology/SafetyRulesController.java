@@ -1,12 +1,11 @@
 package dev.holdfast.region.topology;
 
 import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
-import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.Page;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.request.Pagination;
@@ -25,7 +24,6 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -66,10 +64,7 @@ class SafetyRulesController {
         return ResourceResponses.withEtag(response, rule.version(), rule);
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}")
     @Operation(operationId = "putSafetyRule", summary = "Create or replace a safety rule", description = """
             The rule is checked in the same transaction as each change to its routing controls. A rule on a \
             cluster's control also applies to the control of that region.""")
@@ -79,15 +74,9 @@ class SafetyRulesController {
                 @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleSpec.class)),
                 @Content(mediaType = YAML, schema = @Schema(implementation = SafetyRuleSpec.class))
             })
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated rule",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new rule",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
-    ResponseEntity<?> declare(
+    @ApiResponse(responseCode = "200", description = "The updated rule")
+    @ApiResponse(responseCode = "201", description = "The new rule")
+    ResponseEntity<SafetyRuleView> declare(
             @PathVariable SafetyRuleId id, @RequestBody SafetyRuleSpec declaration, WriteRequest request) {
         return writes.execute(
                 request,
@@ -95,22 +84,13 @@ class SafetyRulesController {
                 change -> service.declare(change, request.preconditions(), id, declaration));
     }
 
-    @PutMapping(
-            path = "/{id}/master-switch",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}/master-switch")
     @Operation(
             operationId = "setMasterSwitch",
             summary = "Set a master switch",
             description = "The rule's routing controls can change only while the switch is on.")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = MasterSwitchRequest.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated rule",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
-    ResponseEntity<?> setMasterSwitch(
+    @ApiResponse(responseCode = "200", description = "The updated rule")
+    ResponseEntity<SafetyRuleView> setMasterSwitch(
             @PathVariable SafetyRuleId id, @RequestBody MasterSwitchRequest body, WriteRequest request) {
         return writes.execute(
                 request,

@@ -18,8 +18,6 @@ import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -89,15 +87,9 @@ class DrillsController {
     @Operation(operationId = "startDrill", summary = "Start a drill", description = """
             A live drill changes the real system, and is rejected with `incident-in-progress` during an incident. \
             `If-Match` applies to the plan.""")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Started; poll the URL in Location for the report",
-            content = @Content(schema = @Schema(implementation = DrillReport.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "Dry run: the drill that would start",
-            content = @Content(schema = @Schema(implementation = DrillReport.class)))
-    ResponseEntity<?> start(@Valid @RequestBody DrillRequest body, WriteRequest request) {
+    @ApiResponse(responseCode = "202", description = "Started; poll the URL in Location for the report")
+    @ApiResponse(responseCode = "200", description = "Dry run: the drill that would start")
+    ResponseEntity<DrillReport> start(@Valid @RequestBody DrillRequest body, WriteRequest request) {
         List<String> incidents = body.mode() == DrillMode.LIVE ? actions.regionIncidents() : List.of();
         return writes.execute(request, Optional.of(body), change -> {
             DrPlan plan = DrPlan.require(change, body.plan());

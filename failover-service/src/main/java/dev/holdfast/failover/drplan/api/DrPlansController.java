@@ -25,13 +25,13 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -51,7 +51,6 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -111,24 +110,12 @@ class DrPlansController {
         return plan;
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {JSON, MediaType.APPLICATION_YAML_VALUE, "application/x-yaml", "text/yaml"},
-            produces = JSON)
+    @PutDocument("/{id}")
     @Operation(operationId = "putDrPlan", summary = "Create or replace a DR plan", description = """
             A secret that is sent as `***` is retained. Rejected while the plan is executed or drilled live.""")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = DrPlanSpec.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated plan",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = DrPlanView.class)))
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new plan",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = DrPlanView.class)))
-    ResponseEntity<?> declare(
+    @ApiResponse(responseCode = "200", description = "The updated plan")
+    @ApiResponse(responseCode = "201", description = "The new plan")
+    ResponseEntity<DrPlanView> declare(
             @PathVariable DrPlanId id,
             @Parameter(description = "The plan ID. Required to remove or rename a step.") @RequestParam
                     Optional<DrPlanId> confirm,
@@ -221,15 +208,9 @@ class DrPlansController {
     @Operation(operationId = "executeDrPlan", summary = "Execute a DR plan", description = """
             Runs the plan on the real system, whatever its readiness, and undoes nothing. A plan that allows data \
             loss or has a restore step requires the scope `admin` and a reason.""")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Started; poll the URL in Location for progress",
-            content = @Content(schema = @Schema(implementation = OperationView.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "Dry run: the operation that would start",
-            content = @Content(schema = @Schema(implementation = OperationView.class)))
-    ResponseEntity<?> execute(
+    @ApiResponse(responseCode = "202", description = "Started; poll the URL in Location for progress")
+    @ApiResponse(responseCode = "200", description = "Dry run: the operation that would start")
+    ResponseEntity<OperationView> execute(
             @PathVariable DrPlanId id,
             @Valid @RequestBody(required = false) @Nullable ExecutionRequest body,
             WriteRequest request) {

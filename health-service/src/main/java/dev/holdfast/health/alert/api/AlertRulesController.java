@@ -16,6 +16,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
@@ -34,7 +35,6 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -79,22 +79,9 @@ class AlertRulesController {
         return rule;
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {
-                MediaType.APPLICATION_JSON_VALUE,
-                MediaType.APPLICATION_YAML_VALUE,
-                "application/x-yaml",
-                "text/yaml"
-            })
+    @PutDocument("/{id}")
     @Operation(operationId = "putAlertRule", summary = "Change an alert rule", description = """
             An absent field has its default, so `{}` resets the rule. A new severity applies to new alerts.""")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON_VALUE,
-                            schema = @Schema(implementation = AlertRuleSpec.class)))
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = AlertRuleView.class)))
     ResponseEntity<?> put(@PathVariable AlertType id, @Valid @RequestBody AlertRuleSpec body, WriteRequest request) {
         body.threshold().ifPresent(threshold -> validateThreshold(id, threshold));

@@ -22,7 +22,6 @@ import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -121,11 +120,8 @@ class SilencesController {
     @PostMapping(produces = JSON)
     @Operation(operationId = "createSilence", summary = "Silence alerts", description = """
             Matching alerts still fire and are listed, but are not delivered until the silence ends.""")
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new silence",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = Silence.class)))
-    ResponseEntity<?> create(@Valid @RequestBody SilenceRequest body, WriteRequest request) {
+    @ApiResponse(responseCode = "201", description = "The new silence")
+    ResponseEntity<Silence> create(@Valid @RequestBody SilenceRequest body, WriteRequest request) {
         if (!Signal.LABELS.containsAll(body.labels().keySet())) {
             throw ProblemException.ofField(
                     ProblemCode.INVALID_VALUE, "labels", "must have only the keys " + new TreeSet<>(Signal.LABELS));

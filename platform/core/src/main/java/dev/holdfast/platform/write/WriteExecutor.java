@@ -86,11 +86,16 @@ public final class WriteExecutor {
      * rejections. Exceptions are not stored, so the request can be retried.
      *
      * @param body the parsed request body; empty if there is none
+     * @param <T> type of the response body, from which the OpenAPI document takes its schema
+     * @return the response for the controller to return. Do not read its body, which is a JSON tree after a replay
      * @throws ProblemException with {@code idempotency-key-reused} if the key was used for a different request
      * @throws TransactionAbortedException if every attempt was too slow; the request has had no effect
      */
-    public ResponseEntity<?> execute(
-            WriteRequest request, Optional<?> body, Function<? super StateChange, ? extends ResponseEntity<?>> effect) {
+    @SuppressWarnings("unchecked") // The body of a replayed response is the stored JSON of a T.
+    public <T> ResponseEntity<T> execute(
+            WriteRequest request,
+            Optional<?> body,
+            Function<? super StateChange, ? extends ResponseEntity<? extends T>> effect) {
         Optional<String> digest = request.idempotencyKey()
                 .map(_ -> TokenDirectory.sha256(request.target() + "\n"
                         + body.map(digestMapper::writeValueAsString).orElse("")));
@@ -101,12 +106,12 @@ public final class WriteExecutor {
                         ? effect.apply(change)
                         : executeOnce(change, request, digest.get(), () -> effect.apply(change)));
         if (!request.dryRun()) {
-            return response;
+            return (ResponseEntity<T>) response;
         }
         return ResponseEntity.status(response.getStatusCode())
                 .headers(response.getHeaders())
                 .header(WriteRequest.DRY_RUN_HEADER, "true")
-                .body(response.getBody());
+                .body((T) response.getBody());
     }
 
     /**

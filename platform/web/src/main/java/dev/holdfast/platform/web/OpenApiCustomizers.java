@@ -2,6 +2,7 @@ package dev.holdfast.platform.web;
 
 import dev.holdfast.api.problem.Problem;
 import io.swagger.v3.core.converter.ModelConverters;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.media.BooleanSchema;
@@ -85,6 +86,10 @@ class OpenApiCustomizers {
                             .schema(new BooleanSchema())
                             .description(
                                     "Validates and previews the change without applying it. Defaults to `false`."));
+        }
+        // A YAML body has the schema of the JSON body, so it is listed only if the method declares it.
+        if (operation.getRequestBody() != null && !method.hasMethodAnnotation(RequestBody.class)) {
+            operation.getRequestBody().getContent().keySet().removeIf(type -> type.endsWith("yaml"));
         }
         problems.forEach((status, description) ->
                 operation.getResponses().computeIfAbsent(status, any -> problemResponse(description)));

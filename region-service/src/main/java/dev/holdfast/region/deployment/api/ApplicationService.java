@@ -58,7 +58,7 @@ final class ApplicationService {
     }
 
     /** Creates or replaces an application. Stopping all instances in a region must be confirmed. */
-    ResponseEntity<?> declare(
+    ResponseEntity<ApplicationView> declare(
             StateChange change,
             Preconditions preconditions,
             ClusterId id,
@@ -66,7 +66,7 @@ final class ApplicationService {
             Confirmation confirmation) {
         Optional<ApplicationSpec> before =
                 change.resource(RegionResources.APPLICATION, id).map(Application::settings);
-        ResponseEntity<?> response = save(change, preconditions, id, declared);
+        ResponseEntity<ApplicationView> response = save(change, preconditions, id, declared);
         // Only a valid declaration asks for confirmation. A rejection rolls the transaction back.
         Predicate<RegionId> isStopped =
                 region -> before.filter(settings -> runsIn(settings, region)).isPresent() && !runsIn(declared, region);
@@ -86,7 +86,7 @@ final class ApplicationService {
                 .toList();
     }
 
-    private ResponseEntity<?> save(
+    private ResponseEntity<ApplicationView> save(
             StateChange change, Preconditions preconditions, ClusterId id, ApplicationSpec declared) {
         Optional<Application> existing = change.resource(RegionResources.APPLICATION, id);
         preconditions.require("application " + id, existing.map(Application::version));
@@ -127,7 +127,7 @@ final class ApplicationService {
         return new ApplicationScale(regional.scaling().map(Scaling::min).orElse(regional.nodes()));
     }
 
-    ResponseEntity<?> scale(
+    ResponseEntity<ApplicationScale> scale(
             StateChange change,
             Preconditions preconditions,
             ClusterId id,
@@ -150,7 +150,7 @@ final class ApplicationService {
                 .body(scale);
     }
 
-    ResponseEntity<?> resume(StateChange change, Preconditions preconditions, ClusterId id) {
+    ResponseEntity<ApplicationView> resume(StateChange change, Preconditions preconditions, ClusterId id) {
         Application application = require(change, id);
         preconditions.require("application " + id, Optional.of(application.version()));
         Application resumed = resume(change, application);

@@ -1,9 +1,6 @@
 package dev.holdfast.region.deployment.api;
 
 import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
-import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.ApplicationScale;
 import dev.holdfast.api.Page;
@@ -11,6 +8,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.declaration.Confirmation;
@@ -22,7 +20,6 @@ import dev.holdfast.region.store.RegionResources;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -95,25 +92,13 @@ class ApplicationsController {
         return output.tail(id, instance, lines);
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}")
     @Operation(operationId = "putApplication", summary = "Create or replace an application", description = """
             Requires a cluster with the same ID, which defines routes and health checks. Instance counts apply \
             immediately; other changes apply with the next deployment.""")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationSpec.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated application",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new application",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
-    ResponseEntity<?> declare(
+    @ApiResponse(responseCode = "200", description = "The updated application")
+    @ApiResponse(responseCode = "201", description = "The new application")
+    ResponseEntity<ApplicationView> declare(
             @PathVariable ClusterId id,
             @Parameter(description = "The application ID. Required to stop all instances in a region.") @RequestParam
                     Optional<ClusterId> confirm,
@@ -136,11 +121,8 @@ class ApplicationsController {
     @PutMapping(path = "/{id}/regions/{region}/scale", consumes = JSON, produces = JSON)
     @Operation(operationId = "scaleApplication", summary = "Set the instance count in a region", description = """
             Changes `nodes` in the declaration of the application, or `scaling.min` if the region is autoscaled.""")
-    @ApiResponse(
-            responseCode = "200",
-            description = "The new count",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationScale.class)))
-    ResponseEntity<?> scale(
+    @ApiResponse(responseCode = "200", description = "The new count")
+    ResponseEntity<ApplicationScale> scale(
             @PathVariable ClusterId id,
             @PathVariable RegionId region,
             @Parameter(description = "The application ID. Required to stop all instances in the region.") @RequestParam
@@ -157,11 +139,8 @@ class ApplicationsController {
     @Operation(operationId = "resumeApplication", summary = "Resume an application", description = """
             Ends the pause that follows the import of a control-plane snapshot. The application returns to the release \
             and the instance counts in the snapshot. Starting a deployment also ends the pause.""")
-    @ApiResponse(
-            responseCode = "200",
-            description = "The application",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
-    ResponseEntity<?> resume(@PathVariable ClusterId id, WriteRequest request) {
+    @ApiResponse(responseCode = "200", description = "The application")
+    ResponseEntity<ApplicationView> resume(@PathVariable ClusterId id, WriteRequest request) {
         return writes.execute(request, Optional.empty(), change -> service.resume(change, request.preconditions(), id));
     }
 

@@ -77,7 +77,7 @@ final class DeploymentService {
         return text.matches("[1-9][0-9]{0,17}") ? Optional.of(Long.valueOf(text)) : Optional.empty();
     }
 
-    ResponseEntity<?> start(StateChange change, DeploymentRequest request) {
+    ResponseEntity<DeploymentView> start(StateChange change, DeploymentRequest request) {
         Violations violations = documents.validate(request);
         violations.throwIfAny();
         Application application = ApplicationService.require(change, request.application());
@@ -258,7 +258,7 @@ final class DeploymentService {
                 .map(Map.Entry::getKey);
     }
 
-    ResponseEntity<?> applyAction(
+    ResponseEntity<DeploymentView> applyAction(
             StateChange change,
             Preconditions preconditions,
             DeploymentId id,
@@ -306,7 +306,7 @@ final class DeploymentService {
     }
 
     /** Returns 202 Accepted with a {@code Location} header at which the client can track progress. */
-    private static ResponseEntity<?> acceptedResponse(Deployment deployment) {
+    private static ResponseEntity<DeploymentView> acceptedResponse(Deployment deployment) {
         return ResponseEntity.accepted()
                 .header("Location", "/api/v1/deployments/" + deployment.id())
                 .eTag(VersionTag.of(deployment.version()))

@@ -16,8 +16,6 @@ import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -83,24 +81,15 @@ class DeploymentsController {
     @Operation(operationId = "startDeployment", summary = "Start a deployment", description = """
             Deploys a release to all regions of the application. Only one deployment per application runs at a \
             time.""")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentRequest.class)))
-    @ApiResponse(
-            responseCode = "202",
-            description = "Started",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentView.class)))
-    ResponseEntity<?> start(@RequestBody DeploymentRequest body, WriteRequest request) {
+    @ApiResponse(responseCode = "202", description = "Started")
+    ResponseEntity<DeploymentView> start(@RequestBody DeploymentRequest body, WriteRequest request) {
         return writes.execute(request, Optional.of(body), change -> service.start(change, body));
     }
 
     @PostMapping(path = "/{id}/pause", consumes = JSON, produces = JSON)
     @Operation(operationId = "pauseDeployment", summary = "Pause a deployment")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Paused",
-            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
-    ResponseEntity<?> pause(
+    @ApiResponse(responseCode = "202", description = "Paused")
+    ResponseEntity<DeploymentView> pause(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, DeploymentAction.PAUSE, body, request);
     }
@@ -110,11 +99,8 @@ class DeploymentsController {
             operationId = "resumeDeployment",
             summary = "Resume a deployment",
             description = "Continues a paused or halted deployment. A failed region stays on its previous release.")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Resumed",
-            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
-    ResponseEntity<?> resume(
+    @ApiResponse(responseCode = "202", description = "Resumed")
+    ResponseEntity<DeploymentView> resume(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, DeploymentAction.RESUME, body, request);
     }
@@ -124,11 +110,8 @@ class DeploymentsController {
             operationId = "promoteDeployment",
             summary = "Promote a deployment",
             description = "Ends the current hold or scale-down delay and grants any pending approval.")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Promoted; the next step starts when its instances are ready",
-            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
-    ResponseEntity<?> promote(
+    @ApiResponse(responseCode = "202", description = "Promoted; the next step starts when its instances are ready")
+    ResponseEntity<DeploymentView> promote(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, DeploymentAction.PROMOTE, body, request);
     }
@@ -138,16 +121,13 @@ class DeploymentsController {
             operationId = "abortDeployment",
             summary = "Abort a deployment",
             description = "Rolls back every region, immediately where the old instances are still running.")
-    @ApiResponse(
-            responseCode = "202",
-            description = "Accepted",
-            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
-    ResponseEntity<?> abort(
+    @ApiResponse(responseCode = "202", description = "Accepted")
+    ResponseEntity<DeploymentView> abort(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
         return applyAction(id, DeploymentAction.ABORT, body, request);
     }
 
-    private ResponseEntity<?> applyAction(
+    private ResponseEntity<DeploymentView> applyAction(
             DeploymentId id, DeploymentAction action, DeploymentActionRequest body, WriteRequest request) {
         return writes.execute(
                 request,

@@ -65,7 +65,7 @@ final class HostService {
                         "Host " + id + " does not exist; GET /api/v1/hosts lists all hosts."));
     }
 
-    ResponseEntity<?> declare(StateChange change, Preconditions preconditions, HostId id, HostSpec declared) {
+    ResponseEntity<HostView> declare(StateChange change, Preconditions preconditions, HostId id, HostSpec declared) {
         Optional<Host> existing = change.resource(RegionResources.HOST, id);
         preconditions.require("host " + id, existing.map(Host::version));
         Violations violations = documents.validate(declared);

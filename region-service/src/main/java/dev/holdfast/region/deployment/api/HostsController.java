@@ -1,13 +1,9 @@
 package dev.holdfast.region.deployment.api;
 
-import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
-import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
-import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
-
 import dev.holdfast.api.Page;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -18,7 +14,6 @@ import dev.holdfast.region.store.RegionResources;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -29,7 +24,6 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -70,26 +64,14 @@ class HostsController {
         return ResourceResponses.withEtag(response, host.version(), host);
     }
 
-    @PutMapping(
-            path = "/{id}",
-            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
-            produces = JSON)
+    @PutDocument("/{id}")
     @Operation(
             operationId = "putHost",
             summary = "Create or replace a host",
             description = "To empty a host, set its capacity to 0 and deploy its applications again.")
-    @io.swagger.v3.oas.annotations.parameters.RequestBody(
-            required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostSpec.class)))
-    @ApiResponse(
-            responseCode = "200",
-            description = "The updated host",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
-    @ApiResponse(
-            responseCode = "201",
-            description = "The new host",
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
-    ResponseEntity<?> declare(@PathVariable HostId id, @RequestBody HostSpec declaration, WriteRequest request) {
+    @ApiResponse(responseCode = "200", description = "The updated host")
+    @ApiResponse(responseCode = "201", description = "The new host")
+    ResponseEntity<HostView> declare(@PathVariable HostId id, @RequestBody HostSpec declaration, WriteRequest request) {
         return writes.execute(
                 request,
                 Optional.of(declaration),
