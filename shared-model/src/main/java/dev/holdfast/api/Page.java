@@ -2,6 +2,7 @@ package dev.holdfast.api;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * One page of a list.
@@ -17,5 +18,16 @@ public record Page<T>(List<T> items, Optional<String> next) {
 
     public Page {
         items = List.copyOf(items);
+    }
+
+    /**
+     * Returns the first {@code limit} items, with a cursor if there are more.
+     *
+     * @param cursor returns the cursor that continues after an item
+     */
+    public static <T> Page<T> of(List<T> found, int limit, Function<? super T, String> cursor) {
+        return found.size() <= limit
+                ? new Page<>(found, Optional.empty())
+                : new Page<>(found.subList(0, limit), Optional.of(cursor.apply(found.get(limit - 1))));
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.publication.PublicationView.State;
 import dev.holdfast.failover.publication.decision.DesiredEndpoints;
@@ -37,9 +36,8 @@ public final class PublicationQueries {
      */
     public PublicationView status(ClusterId cluster) {
         DesiredState desiredState = store.read(view -> {
-            ClusterSnapshot snapshot = view.clusterSnapshot(cluster)
-                    .orElseThrow(() -> new ProblemException(
-                            ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
+            ClusterSnapshot snapshot =
+                    view.clusterSnapshot(cluster).orElseThrow(() -> ProblemException.notFound(cluster));
             Optional<DesiredEndpoints> endpoints = snapshot.cluster().spec().hasPrimary()
                     ? DesiredEndpoints.of(snapshot, view.revision())
                     : DesiredEndpoints.ofNodes(

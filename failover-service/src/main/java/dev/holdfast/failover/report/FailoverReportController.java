@@ -48,11 +48,7 @@ class FailoverReportController {
         List<FailoverReport> found = reports(cluster).stream()
                 .filter(report -> before.isEmpty() || before.get().isAfter(report.firstRevision()))
                 .toList();
-        if (found.size() <= limit) {
-            return new Page<>(found, Optional.empty());
-        }
-        List<FailoverReport> page = found.subList(0, limit);
-        return new Page<>(page, Optional.of(page.getLast().firstRevision().toString()));
+        return Page.of(found, limit, report -> report.firstRevision().toString());
     }
 
     private static Revision parseCursor(String after) {

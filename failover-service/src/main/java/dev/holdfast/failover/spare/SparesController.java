@@ -115,9 +115,7 @@ class SparesController {
     }
 
     private static SpareSnapshot requireSpareSnapshot(StateView view, ClusterId id) {
-        ClusterSnapshot snapshot = view.clusterSnapshot(id)
-                .orElseThrow(() ->
-                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
+        ClusterSnapshot snapshot = view.clusterSnapshot(id).orElseThrow(() -> ProblemException.notFound(id));
         return SpareReconciler.toSpareSnapshot(
                         snapshot, view.now(), view.globalPause().isPresent())
                 .orElseThrow(() -> new ProblemException(

@@ -16,11 +16,7 @@ public final class Pagination {
                 .filter(item -> after.isEmpty() || id.apply(item).compareTo(after.get()) > 0)
                 .limit(limit + 1L)
                 .toList();
-        if (rest.size() <= limit) {
-            return new Page<>(rest, Optional.empty());
-        }
-        List<T> page = rest.subList(0, limit);
-        return new Page<>(page, Optional.of(id.apply(page.getLast())));
+        return Page.of(rest, limit, id);
     }
 
     /** Converts the items of a page. */

@@ -1,5 +1,6 @@
 package dev.holdfast.api.problem;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.Rejection;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,11 @@ public class ProblemException extends RuntimeException {
     public static ProblemException rejected(Rejection rejection) {
         return new ProblemException(
                 ProblemCode.FAILOVER_REJECTED, rejection.reason() + ".", List.of(), Optional.of(rejection.code()));
+    }
+
+    /** Returns a {@code cluster-not-found} problem. */
+    public static ProblemException notFound(ClusterId cluster) {
+        return new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist.");
     }
 
     /** Creates a problem for one field. The message is also used as the detail. */

@@ -39,9 +39,7 @@ public final class OperationCommands {
     }
 
     Cluster requireCluster(StateView view, ClusterId id) {
-        return view.cluster(id)
-                .orElseThrow(() ->
-                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
+        return view.cluster(id).orElseThrow(() -> ProblemException.notFound(id));
     }
 
     /** Starts an operation of any type with a new ID. */
@@ -51,9 +49,8 @@ public final class OperationCommands {
 
     /** Starts the operation. A reconciler picks it up as soon as the transaction commits. */
     public Operation start(StateChange change, ClusterId cluster, OperationSpec spec, String caller) {
-        ClusterSnapshot snapshot = change.clusterSnapshot(cluster)
-                .orElseThrow(() ->
-                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
+        ClusterSnapshot snapshot =
+                change.clusterSnapshot(cluster).orElseThrow(() -> ProblemException.notFound(cluster));
         List<String> locks = OperationDefinition.nodeLocks(cluster);
         // Checked before planning, because another operation is the likely reason why a plan is rejected.
         Operations.requireUnlocked(change, locks);

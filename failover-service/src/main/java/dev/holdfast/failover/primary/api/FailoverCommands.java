@@ -97,9 +97,7 @@ public final class FailoverCommands {
     }
 
     static ClusterSnapshot requireActivePassiveCluster(StateView view, ClusterId cluster) {
-        ClusterSnapshot snapshot = view.clusterSnapshot(cluster)
-                .orElseThrow(() ->
-                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
+        ClusterSnapshot snapshot = view.clusterSnapshot(cluster).orElseThrow(() -> ProblemException.notFound(cluster));
         if (!snapshot.cluster().spec().hasPrimary()) {
             throw new ProblemException(
                     ProblemCode.NO_PRIMARY, "Cluster " + cluster + " has no primary because it is not active-passive.");

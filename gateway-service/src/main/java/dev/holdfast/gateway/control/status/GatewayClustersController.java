@@ -7,7 +7,6 @@ import dev.holdfast.api.gateway.GatewayClusterView;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.GatewayTrafficView.Distance;
 import dev.holdfast.api.gateway.NodeTrafficView;
-import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
@@ -99,7 +98,7 @@ final class GatewayClustersController {
     GatewayClusterView cluster(@PathVariable ClusterId id) {
         FeedCluster cluster = state.get().clusters().get(id);
         if (cluster == null) {
-            throw new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist.");
+            throw ProblemException.notFound(id);
         }
         int outstanding = cluster.nodes().stream()
                 .mapToInt(node -> activity.nodeView(node.id()).outstanding())

@@ -121,11 +121,7 @@ public record OperationView(
         List<OperationView> found = query.apply(after.map(OperationView::parseRevision)).stream()
                 .map(OperationView::of)
                 .toList();
-        if (found.size() <= limit) {
-            return new Page<>(found, Optional.empty());
-        }
-        List<OperationView> page = found.subList(0, limit);
-        return new Page<>(page, Optional.of(page.getLast().version().toString()));
+        return Page.of(found, limit, operation -> operation.version().toString());
     }
 
     private static Revision parseRevision(String after) {
