@@ -39,11 +39,13 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /** Configures the routing table, its sources, and the components that depend on it. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({GatewaySettings.class, LocalitySettings.class, RoleSettings.class})
+@Import({OutlierDetector.class, GatewayMeters.class, AttemptRecorder.class})
 class RoutingConfiguration {
 
     @Bean
@@ -65,16 +67,6 @@ class RoutingConfiguration {
                 .description("Revision of the current routing table")
                 .register(meters);
         return table;
-    }
-
-    @Bean
-    OutlierDetector ejections(InstantSource clock, NanoClock nanoClock) {
-        return new OutlierDetector(clock, nanoClock);
-    }
-
-    @Bean
-    GatewayMeters gatewayMeters(MeterRegistry meters) {
-        return new GatewayMeters(meters);
     }
 
     @Bean
@@ -165,17 +157,6 @@ class RoutingConfiguration {
             HintSender hints,
             RoleSettings role) {
         return new RoutingTableUpdater(role::routingState, table, outlierDetector, nodes, registry, meters, hints);
-    }
-
-    @Bean
-    AttemptRecorder attemptRecorder(
-            RoutingTableHolder table,
-            OutlierDetector outlierDetector,
-            HintSender hints,
-            GatewayMeters meters,
-            InstantSource clock,
-            NanoClock nanoClock) {
-        return new AttemptRecorder(table, outlierDetector, hints, meters, clock, nanoClock);
     }
 
     /** Part of the readiness group, because a gateway without a routing table cannot route any request. */

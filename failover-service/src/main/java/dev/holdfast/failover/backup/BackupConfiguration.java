@@ -23,10 +23,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
 /** Configures backups, their schedules and their operations. */
 @Configuration(proxyBeanMethods = false)
+@Import({BackupQueries.class, BackupSignals.class})
 class BackupConfiguration {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -46,11 +48,6 @@ class BackupConfiguration {
     }
 
     @Bean
-    BackupQueries backupQueries(ClusterStateStore store, JobClient jobs) {
-        return new BackupQueries(store, jobs);
-    }
-
-    @Bean
     OperationTypes backupOperationTypes(ClusterStateStore store, JobClient jobs, ExecutorService operationCalls) {
         StepCalls.RulesFactory rules = (view, graph, calls) -> new BackupRules(store, jobs, view, graph, calls);
         return new OperationTypes(Map.of(
@@ -62,11 +59,6 @@ class BackupConfiguration {
                 _ -> new StepCalls(operationCalls, rules),
                 BackupOperations.SNAPSHOT_DELETION,
                 _ -> new StepCalls(operationCalls, rules)));
-    }
-
-    @Bean
-    BackupSignals backupSignals() {
-        return new BackupSignals();
     }
 
     @Bean

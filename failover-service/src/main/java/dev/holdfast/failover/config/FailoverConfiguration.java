@@ -25,7 +25,6 @@ import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.signal.ProcessSource;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +34,13 @@ import java.util.concurrent.Executors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FailoverSettings.class)
+@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class})
 class FailoverConfiguration {
 
     @Bean
@@ -105,16 +106,6 @@ class FailoverConfiguration {
     }
 
     @Bean
-    FailoverCommands failoverCommands(ClusterStateStore store, ClusterAgentClient clusterAgentClient) {
-        return new FailoverCommands(store, clusterAgentClient);
-    }
-
-    @Bean
-    FailoverMetrics failoverMetrics(MeterRegistry registry, ClusterStateStore store) {
-        return new FailoverMetrics(registry, store);
-    }
-
-    @Bean
     FailoverClients failoverClients(
             AgentClientFactory agentClientFactory, HookClientFactory hookCalls, ExecutorService agentCommandExecutor) {
         return new FailoverClients(agentClientFactory, hookCalls, agentCommandExecutor);
@@ -138,11 +129,6 @@ class FailoverConfiguration {
             FailoverSettings settings,
             FailoverMetrics metrics) {
         return SpareReconciler.controller(runtime, replica, clients, settings.timings(), metrics);
-    }
-
-    @Bean
-    PoolerReconciler poolerReconciler(ReconcilerRuntime runtime, ClusterStateReplica replica, SecretFiles secrets) {
-        return new PoolerReconciler(runtime, replica, secrets);
     }
 
     @Bean

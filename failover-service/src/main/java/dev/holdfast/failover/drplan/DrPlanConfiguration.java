@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
 /** Configures the beans that execute and assess DR plans. */
 @Configuration(proxyBeanMethods = false)
+@Import(BackupRestores.class)
 class DrPlanConfiguration {
 
     static {
@@ -50,11 +52,6 @@ class DrPlanConfiguration {
                 .replicatedClient(
                         RegionServiceApi.class, services.addresses(ServiceId.REGION), settings.callTimeout(), meters);
         return new PlanActions(store, regionService, failovers::submit, hooks);
-    }
-
-    @Bean
-    Restores planRestores() {
-        return new BackupRestores();
     }
 
     @Bean

@@ -1,45 +1,23 @@
 package dev.holdfast.agent.control;
 
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.command.FailureTrackingCommandHandler;
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
-import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.api.agent.PostgresState;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;
-import java.util.function.LongSupplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.context.annotation.Import;
 
 /** Configures the agent's reports and metrics. */
 @Configuration(proxyBeanMethods = false)
+@Import({ReportBuilder.class, ReportStreamer.class})
 class ControlConfiguration {
 
     private static final double MILLIS_PER_SECOND = 1000;
-
-    @Bean
-    ReportBuilder reportBuilder(
-            PostgresEngine engine,
-            CommandExecutor executor,
-            PostgresSupervisor supervisor,
-            PauseDetector pauseDetector,
-            PrimaryLease lease,
-            StorageProbe storage,
-            FailureTrackingCommandHandler failures,
-            LongSupplier nanoClock) {
-        return new ReportBuilder(engine, executor, supervisor, pauseDetector, lease, storage, failures, nanoClock);
-    }
-
-    @Bean
-    ReportStreamer reportStreamer(
-            ReportBuilder reports, PostgresSupervisor supervisor, JsonMapper mapper, LongSupplier nanoClock) {
-        return new ReportStreamer(reports, supervisor, mapper, nanoClock);
-    }
 
     @Bean
     MeterBinder agentMeters(

@@ -15,17 +15,18 @@ import dev.holdfast.model.publication.Publication;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Configures the beans that publish endpoints. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({PublicationSettings.class, DnsSettings.class, KubernetesPublicationSettings.class})
+@Import(PublicationQueries.class)
 class PublicationConfiguration {
 
     /** Does not connect until it is first used. */
@@ -68,11 +69,6 @@ class PublicationConfiguration {
                         "Kubernetes namespace " + declared.namespace(),
                         "kubernetes",
                         "holdfast.failover.kubernetes.enabled"));
-    }
-
-    @Bean
-    PublicationQueries publicationQueries(ClusterStateStore store, EndpointProviders endpointProviders) {
-        return new PublicationQueries(store, endpointProviders);
     }
 
     @Bean

@@ -1,20 +1,9 @@
 package dev.holdfast.gateway.control.problem;
 
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.context.annotation.Import;
 
 /** Configures problem responses on the control port. */
 @Configuration(proxyBeanMethods = false)
-public class ProblemConfiguration {
-
-    @Bean
-    ReactiveProblemWriter problemWriter(JsonMapper mapper) {
-        return new ReactiveProblemWriter(mapper);
-    }
-
-    @Bean
-    ProblemErrorHandler problemErrorHandler(ReactiveProblemWriter problemWriter) {
-        return new ProblemErrorHandler(problemWriter);
-    }
-}
+@Import({ReactiveProblemWriter.class, ProblemErrorHandler.class})
+public class ProblemConfiguration {}

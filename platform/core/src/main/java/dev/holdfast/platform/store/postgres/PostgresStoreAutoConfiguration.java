@@ -9,11 +9,8 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.DecryptionException;
 import dev.holdfast.platform.store.EncryptionKeys;
-import dev.holdfast.platform.store.Leases;
-import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.ReplicaReports;
-import dev.holdfast.platform.store.StoreRetention;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -70,7 +67,13 @@ import org.springframework.transaction.PlatformTransactionManager;
 @EnableConfigurationProperties(StoreProperties.class)
 @EntityScan(basePackageClasses = PostgresStoreAutoConfiguration.class)
 @EnableJpaRepositories(basePackageClasses = PostgresStoreAutoConfiguration.class, considerNestedRepositories = true)
-@Import(StoreRepositories.class)
+@Import({
+    StoreRepositories.class,
+    StoreEncryption.class,
+    PostgresLeases.class,
+    PostgresNodeHeartbeats.class,
+    PostgresRetention.class
+})
 public class PostgresStoreAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresStoreAutoConfiguration.class);
@@ -89,11 +92,6 @@ public class PostgresStoreAutoConfiguration {
             log.info("The fingerprints of {} are {}", EncryptionKeys.SETTING, keys.fingerprints());
         }
         return keys;
-    }
-
-    @Bean
-    StoreEncryption storeEncryption(EncryptionKeys keys) {
-        return new StoreEncryption(keys);
     }
 
     @Bean
@@ -171,28 +169,13 @@ public class PostgresStoreAutoConfiguration {
     }
 
     @Bean
-    Leases leases(StoreTransactions transactions, JdbcClient jdbc) {
-        return new PostgresLeases(transactions, jdbc);
-    }
-
-    @Bean
     ObserverRegistry observerRegistry(StoreTransactions transactions, JdbcClient jdbc, StoreProperties properties) {
         return new PostgresObserverRegistry(transactions, jdbc, properties.observerTtl());
     }
 
     @Bean
-    NodeHeartbeats nodeHeartbeats(StoreTransactions transactions, JdbcClient jdbc) {
-        return new PostgresNodeHeartbeats(transactions, jdbc);
-    }
-
-    @Bean
     ReplicaReports replicaReports(StoreTransactions transactions, JdbcClient jdbc, StoreEncryption encryption) {
         return new PostgresReplicaReports(transactions, jdbc, encryption.firstKey());
-    }
-
-    @Bean
-    StoreRetention storeRetention(StoreTransactions transactions, JdbcClient jdbc) {
-        return new PostgresRetention(transactions, jdbc);
     }
 
     /** Applies only to services that run the schema migration. */
