@@ -11,12 +11,11 @@ import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.lifecycle.StopSignal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.springframework.web.client.RestClientException;
 
 /**
@@ -47,7 +46,7 @@ public final class ConsistencyChecker implements AutoCloseable {
     private final Executor executor;
     private final Duration retryInterval;
     private final Runnable onComplete;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final StopSignal closed = new StopSignal();
     private long startedEpoch;
     private volatile Optional<Results> results = Optional.empty();
 
@@ -105,7 +104,7 @@ public final class ConsistencyChecker implements AutoCloseable {
             ConsistencyCheck check, Duration timeout, CheckTarget primary, CheckTarget standby) {
         ConsistencyCheckResult result = compareOnce(check, timeout, primary, standby);
         for (int attempts = 1;
-                attempts < MAX_ATTEMPTS && result.outcome() != Outcome.SAME && !awaitRetryOrClose();
+                attempts < MAX_ATTEMPTS && result.outcome() != Outcome.SAME && !closed.await(retryInterval);
                 attempts++) {
             result = compareOnce(check, timeout, primary, standby);
         }
@@ -176,18 +175,9 @@ public final class ConsistencyChecker implements AutoCloseable {
         }
     }
 
-    private boolean awaitRetryOrClose() {
-        try {
-            return closed.await(retryInterval.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
-    }
-
     /** Stops retrying. In-flight calls run to completion. */
     @Override
     public void close() {
-        closed.countDown();
+        closed.stop();
     }
 }

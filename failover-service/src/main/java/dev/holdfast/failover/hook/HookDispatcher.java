@@ -6,6 +6,7 @@ import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.platform.lifecycle.StopSignal;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
@@ -17,9 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -48,7 +47,7 @@ public final class HookDispatcher implements AutoCloseable {
     private final Executor executor;
     private final LongSupplier nanoClock;
     private final Runnable onFinished;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final StopSignal closed = new StopSignal();
     private final Set<String> started = new HashSet<>();
     private final Map<String, HookResult> results = new ConcurrentHashMap<>();
 
@@ -112,7 +111,7 @@ public final class HookDispatcher implements AutoCloseable {
             delay = Duration.ofMillis(retry.onResult(response));
         } while (delay.isPositive()
                 && elapsedSince(startedAt).plus(delay).compareTo(hook.timeout()) < 0
-                && !isClosedAfter(delay));
+                && !closed.await(delay));
         recordResult(new HookResult(run, response.succeeded(), attempts, elapsedSince(startedAt), response.detail()));
     }
 
@@ -123,15 +122,6 @@ public final class HookDispatcher implements AutoCloseable {
 
     private Duration elapsedSince(long instant) {
         return Duration.ofNanos(nanoClock.getAsLong() - instant);
-    }
-
-    private boolean isClosedAfter(Duration delay) {
-        try {
-            return closed.await(delay.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
     }
 
     private void recordResult(HookResult result) {
@@ -158,6 +148,6 @@ public final class HookDispatcher implements AutoCloseable {
     /** Stops retries. In-flight calls are allowed to finish. */
     @Override
     public void close() {
-        closed.countDown();
+        closed.stop();
     }
 }

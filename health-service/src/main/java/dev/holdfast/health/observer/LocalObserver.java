@@ -11,6 +11,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.lifecycle.StopSignal;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StoreUnavailableException;
@@ -18,9 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +40,7 @@ public final class LocalObserver implements SmartLifecycle, SignalSource {
     private final IsolationSettings isolation;
     private final ObserverContext context;
     private final ThreadFactory threads;
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final StopSignal stopped = new StopSignal();
 
     @Nullable
     private volatile ObserverRuntime runtime;
@@ -123,7 +122,7 @@ public final class LocalObserver implements SmartLifecycle, SignalSource {
     @Override
     public void stop() {
         running = false;
-        stopped.countDown();
+        stopped.stop();
         ClusterStateReplica replica;
         synchronized (this) {
             replica = topology;
@@ -157,7 +156,7 @@ public final class LocalObserver implements SmartLifecycle, SignalSource {
             } catch (RuntimeException e) {
                 log.error("could not start the observer; retrying", e);
             }
-            if (restored.isEmpty() && awaitStop(RETRY_DELAY)) {
+            if (restored.isEmpty() && stopped.await(RETRY_DELAY)) {
                 return;
             }
         }
@@ -189,14 +188,5 @@ public final class LocalObserver implements SmartLifecycle, SignalSource {
                 settings.location(),
                 settings.declared(),
                 restored.opinions().size());
-    }
-
-    private boolean awaitStop(Duration delay) {
-        try {
-            return stopped.await(delay.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
     }
 }

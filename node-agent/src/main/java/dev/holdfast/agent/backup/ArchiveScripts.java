@@ -91,7 +91,7 @@ final class ArchiveScripts {
 
     /** Returns the script that archives to the repository, or empty if that has not been accepted. */
     Optional<String> read(BackupLocation location) throws IOException {
-        return readIfExists(file("archive", location, ""));
+        return DurableFile.readIfExists(file("archive", location, ""));
     }
 
     /** Stores the scripts of an accepted repository, and starts to use it. */
@@ -150,7 +150,7 @@ final class ArchiveScripts {
     }
 
     private void update(String name, String content) throws IOException {
-        if (!readIfExists(directory.resolve(name)).equals(Optional.of(content))) {
+        if (!DurableFile.readIfExists(directory.resolve(name)).equals(Optional.of(content))) {
             DurableFile.write(directory.resolve(name), content);
         }
     }
@@ -174,13 +174,5 @@ final class ArchiveScripts {
 
     private static String idOf(BackupLocation location) {
         return Digest.of(location.stanza() + " " + location.repository().location(), 8);
-    }
-
-    private static Optional<String> readIfExists(Path file) throws IOException {
-        try {
-            return Optional.of(Files.readString(file));
-        } catch (NoSuchFileException _) {
-            return Optional.empty();
-        }
     }
 }

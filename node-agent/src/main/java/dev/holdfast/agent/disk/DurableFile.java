@@ -5,11 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
 
 /** File operations that survive a power failure once they have returned. */
@@ -25,6 +27,19 @@ public final class DurableFile {
     private static final Integer ROOT = 0;
 
     private DurableFile() {}
+
+    /**
+     * Returns the content of a UTF-8 file, or empty if the file does not exist.
+     *
+     * @throws IOException if the file exists but cannot be read
+     */
+    public static Optional<String> readIfExists(Path file) throws IOException {
+        try {
+            return Optional.of(Files.readString(file));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
 
     /**
      * Replaces the content atomically. The file gets the owner of its directory.

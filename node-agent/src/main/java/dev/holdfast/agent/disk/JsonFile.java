@@ -3,8 +3,6 @@ package dev.holdfast.agent.disk;
 import dev.holdfast.api.json.DocumentRewriter;
 import dev.holdfast.api.json.HoldfastJson;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -23,7 +21,7 @@ public record JsonFile<T>(Path path, Class<T> type) {
      */
     public Optional<T> read() throws IOException {
         try {
-            return readText().map(json -> JSON.readValue(json, type));
+            return DurableFile.readIfExists(path).map(json -> JSON.readValue(json, type));
         } catch (JacksonException e) {
             throw unparsable(e);
         }
@@ -38,19 +36,11 @@ public record JsonFile<T>(Path path, Class<T> type) {
         try {
             DurableFile.write(
                     path,
-                    readText()
+                    DurableFile.readIfExists(path)
                             .map(stored -> REWRITER.rewrite(stored, document, type))
                             .orElseGet(() -> JSON.writeValueAsString(document)));
         } catch (JacksonException e) {
             throw unparsable(e);
-        }
-    }
-
-    private Optional<String> readText() throws IOException {
-        try {
-            return Optional.of(Files.readString(path));
-        } catch (NoSuchFileException _) {
-            return Optional.empty();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.platform.lifecycle.StopSignal;
 import java.net.URL;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +59,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     private final Map<String, String> urlsByHost = new LinkedHashMap<>();
     private final Properties properties;
     private final Runnable onPrimaryLost;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final StopSignal closed = new StopSignal();
     private final Map<String, String> obstacles = new TreeMap<>();
     private final List<Connection> connections = new ArrayList<>();
 
@@ -132,7 +132,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
 
     @Override
     public void close() {
-        closed.countDown();
+        closed.stop();
     }
 
     private String awaitPrimary() throws SQLException {
@@ -174,11 +174,11 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
                         row.next();
                         recordCheck(host, row.getString(1));
                     }
-                } while (awaitNextCheck());
+                } while (!closed.await(CHECK_INTERVAL));
             } catch (SQLException | RuntimeException e) {
                 recordCheck(host, "is unavailable (" + e.getMessage() + ")");
             }
-        } while (awaitNextCheck());
+        } while (!closed.await(CHECK_INTERVAL));
     }
 
     /** Keeps the current primary for as long as it can commit. */
@@ -206,15 +206,6 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
             connection.abort(Thread::startVirtualThread);
         } catch (SQLException e) {
             log.warn("Cannot abort a connection to the store; it ends at its socket timeout", e);
-        }
-    }
-
-    private boolean awaitNextCheck() {
-        try {
-            return !closed.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 }

@@ -1,11 +1,10 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.platform.lifecycle.StopSignal;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +22,7 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final ThreadFactory threads;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final StopSignal closed = new StopSignal();
     private volatile @Nullable String pendingReason;
 
     StoreMigration(ThreadFactory threads) {
@@ -51,12 +50,12 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        closed.stop();
     }
 
     private void retryUntilMigrated(Flyway flyway) {
         String lastLoggedReason = "";
-        while (!awaitClose()) {
+        while (!closed.await(RETRY_INTERVAL)) {
             try {
                 flyway.migrate();
                 pendingReason = null;
@@ -69,15 +68,6 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
                 }
                 lastLoggedReason = reason;
             }
-        }
-    }
-
-    private boolean awaitClose() {
-        try {
-            return closed.await(RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
         }
     }
 }
