@@ -72,7 +72,8 @@ class FeatureCombinationsIT {
                             0,
                             false,
                             Duration.ZERO,
-                            Optional.of(new StickyCookie("shop-node", Optional.empty(), StickyCookie.Scope.NODE))));
+                            Optional.of(new StickyCookie("shop-node", Optional.empty(), StickyCookie.Scope.NODE)),
+                            Optional.empty()));
                 case ROUTE ->
                     settings.routes(List.of(new Route(
                             "*",
@@ -81,7 +82,8 @@ class FeatureCombinationsIT {
                             Priority.HIGH,
                             Optional.of(new RateLimit(1000, Duration.ofSeconds(1), 1000, Optional.empty())))));
                 case FAILING_NODE ->
-                    settings.ejection(new Ejection(2, Duration.ofMinutes(1), Duration.ofMinutes(5), 50));
+                    settings.ejection(
+                            new Ejection(2, 50, Optional.empty(), Duration.ofMinutes(1), Duration.ofMinutes(5), 50));
             };
         }
     }

@@ -252,7 +252,8 @@ class GlobalGatewayIT {
                         1,
                         change.now(),
                         "test",
-                        change.health(gateway).orElseThrow().version())));
+                        change.health(gateway).orElseThrow().version(),
+                        false)));
         awaitTables();
         assertThat(global.activity().nodeView(gateway).takesTraffic()).isFalse();
         assertServedBy(inUs);

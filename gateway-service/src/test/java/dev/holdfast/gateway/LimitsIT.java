@@ -214,7 +214,8 @@ class LimitsIT {
 
     @Test
     void ejectsANodeThatFailsEveryOtherRequest() {
-        gateway.redeclare(TestSettings.withEjection(new Ejection(5, Duration.ofMinutes(1), Duration.ofMinutes(5), 50)));
+        gateway.redeclare(TestSettings.withEjection(
+                new Ejection(5, 50, Optional.empty(), Duration.ofMinutes(1), Duration.ofMinutes(5), 50)));
         TestNode flaky = nodes.getFirst();
         TestNode.Behavior responding = flaky.responding();
         AtomicInteger requests = new AtomicInteger();
@@ -226,7 +227,8 @@ class LimitsIT {
 
     @Test
     void ejectsNodeThatReturns500() {
-        gateway.redeclare(TestSettings.withEjection(new Ejection(5, Duration.ofMinutes(1), Duration.ofMinutes(5), 50)));
+        gateway.redeclare(TestSettings.withEjection(
+                new Ejection(5, 50, Optional.empty(), Duration.ofMinutes(1), Duration.ofMinutes(5), 50)));
         TestNode failing = nodes.getFirst();
         failing.setBehavior(TestNode.status(500));
         assertThat(outcomesUntilEjected(failing)).containsKeys("200", "500 status 500");

@@ -57,6 +57,7 @@ class NodeSelectionIT {
                         50,
                         true,
                         Duration.ZERO,
+                        Optional.empty(),
                         Optional.empty())),
                 nodes);
         send();
@@ -176,7 +177,8 @@ class NodeSelectionIT {
                 50,
                 false,
                 Duration.ZERO,
-                Optional.of(new StickyCookie("shop-node", Optional.of(Duration.ofHours(1)), StickyCookie.Scope.NODE))));
+                Optional.of(new StickyCookie("shop-node", Optional.of(Duration.ofHours(1)), StickyCookie.Scope.NODE)),
+                Optional.empty()));
     }
 
     private void send() {

@@ -202,7 +202,14 @@ public final class TestGateway implements AutoCloseable {
                 Optional.of(0L),
                 Revision.NONE));
         change.put(new NodeHealth(
-                id, HealthStatus.HEALTHY, Optional.of(HealthStatus.HEALTHY), 0, change.now(), "test", Revision.NONE));
+                id,
+                HealthStatus.HEALTHY,
+                Optional.of(HealthStatus.HEALTHY),
+                0,
+                change.now(),
+                "test",
+                Revision.NONE,
+                false));
     }
 
     void setLabels(TestNode node, Map<String, String> labels) {
@@ -242,7 +249,8 @@ public final class TestGateway implements AutoCloseable {
                     health.incarnation() + (status == HealthStatus.UNHEALTHY ? 1 : 0),
                     change.now(),
                     "test",
-                    health.version()));
+                    health.version(),
+                    false));
         });
     }
 

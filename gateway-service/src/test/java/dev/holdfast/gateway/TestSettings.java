@@ -94,7 +94,8 @@ public final class TestSettings {
     }
 
     private static HttpClusterSpec with(Duration ejection, Retries retries, Balancing balancing, Route... routes) {
-        return with(new Ejection(5, ejection, Duration.ofMinutes(5), 50), retries, balancing, routes);
+        return with(
+                new Ejection(5, 50, Optional.empty(), ejection, Duration.ofMinutes(5), 50), retries, balancing, routes);
     }
 
     private static HttpClusterSpec with(Ejection ejection, Retries retries, Balancing balancing, Route... routes) {

@@ -205,7 +205,7 @@ public abstract class ApiTest {
                     .about(node.cluster(), node.id()));
             Revision version = change.health(node.id()).map(NodeHealth::version).orElse(Revision.NONE);
             return change.put(new NodeHealth(
-                    node.id(), status, Optional.of(status), incarnation, change.now(), "2 of 3 agree", version));
+                    node.id(), status, Optional.of(status), incarnation, change.now(), "2 of 3 agree", version, false));
         });
     }
 

@@ -285,7 +285,8 @@ class PostgresStoreApiIT {
                     0,
                     change.now(),
                     "2 of 3 agree",
-                    Revision.NONE));
+                    Revision.NONE,
+                    false));
         });
     }
 

@@ -128,7 +128,8 @@ public final class StoreFixtures {
                 0,
                 SOME_TIME,
                 "2 of 3 observers: UP",
-                Revision.NONE);
+                Revision.NONE,
+                false);
     }
 
     public static NodeOpinion opinion(String observer, String node, Opinion opinion) {

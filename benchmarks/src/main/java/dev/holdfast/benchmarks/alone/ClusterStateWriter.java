@@ -78,7 +78,8 @@ public record ClusterStateWriter(ClusterStateStore store) {
                 before.map(NodeHealth::incarnation).orElse(0L) + (healthy ? 0 : 1),
                 Instant.now(),
                 "Set by the benchmark",
-                before.map(NodeHealth::version).orElse(Revision.NONE));
+                before.map(NodeHealth::version).orElse(Revision.NONE),
+                false);
     }
 
     private static JournalEntry event(EventType type) {

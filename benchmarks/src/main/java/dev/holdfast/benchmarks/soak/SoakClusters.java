@@ -71,7 +71,8 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
                                 50,
                                 false,
                                 Duration.ofSeconds(5),
-                                Optional.of(new StickyCookie("place", Optional.empty(), StickyCookie.Scope.NODE))))
+                                Optional.of(new StickyCookie("place", Optional.empty(), StickyCookie.Scope.NODE)),
+                                Optional.empty()))
                         .limits(new Limits(Optional.of(1000), Optional.of(10_000)))
                         .build());
         declare(

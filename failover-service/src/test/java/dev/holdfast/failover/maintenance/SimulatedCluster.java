@@ -359,7 +359,8 @@ public final class SimulatedCluster {
                             current.map(NodeHealth::incarnation).orElse(0L),
                             change.now(),
                             "simulated",
-                            current.map(NodeHealth::version).orElse(Revision.NONE)));
+                            current.map(NodeHealth::version).orElse(Revision.NONE),
+                            false));
                 }
                 if (status == HealthStatus.HEALTHY && node.synchronizedIn().isEmpty()) {
                     change.record(JournalEntry.of(EventType.NODE_SYNCHRONIZED, "region-service", "synchronized")

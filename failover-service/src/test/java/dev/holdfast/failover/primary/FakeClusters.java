@@ -67,7 +67,11 @@ final class FakeClusters {
                     Duration.ofSeconds(1),
                     Duration.ofMillis(100),
                     FailoverPolicy.Timing.DEFAULT.start()),
-            FailoverPolicy.Flapping.DEFAULT);
+            FailoverPolicy.Flapping.DEFAULT,
+            List.of(),
+            FailoverPolicy.Verification.NONE,
+            FailoverPolicy.OnStandbyLoss.WAIT,
+            FailoverPolicy.FailureDomain.NODE);
 
     private static final HttpClusterSpec HTTP =
             StoreFixtures.httpSpec(StoreFixtures.cluster("any")).withRoutes(List.of());
@@ -192,7 +196,11 @@ final class FakeClusters {
                 POLICY.onCrash(),
                 POLICY.maximumLagOnFailover(),
                 POLICY.timing(),
-                POLICY.flapping());
+                POLICY.flapping(),
+                List.of(),
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
         declare(cluster, POSTGRES.withFailover(policy));
     }
 
@@ -302,7 +310,8 @@ final class FakeClusters {
                     0,
                     change.now(),
                     "test",
-                    change.health(node).map(NodeHealth::version).orElse(Revision.NONE)));
+                    change.health(node).map(NodeHealth::version).orElse(Revision.NONE),
+                    false));
         });
     }
 

@@ -173,7 +173,7 @@ class VersionSkewIT {
     private NodeHealth putHealth(StateChange change, NodeId node, HealthStatus status) {
         change.record(StoreFixtures.entry(EventType.NODE_BECAME_HEALTHY).about(db, node));
         Revision version = change.health(node).map(NodeHealth::version).orElse(Revision.NONE);
-        return change.put(new NodeHealth(node, status, Optional.of(status), 0, change.now(), "test", version));
+        return change.put(new NodeHealth(node, status, Optional.of(status), 0, change.now(), "test", version, false));
     }
 
     private Optional<PrimaryRecord> record() {

@@ -143,7 +143,11 @@ class AsyncDecisionsTest {
                         lease,
                         timing.leaseMargin(),
                         FailoverPolicy.Timing.DEFAULT.start()),
-                ASYNC.flapping());
+                ASYNC.flapping(),
+                List.of(),
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
     }
 
     @Test

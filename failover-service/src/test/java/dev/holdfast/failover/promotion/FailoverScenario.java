@@ -89,7 +89,11 @@ final class FailoverScenario {
                         Duration.ofSeconds(10),
                         Duration.ofSeconds(1),
                         FailoverPolicy.Timing.DEFAULT.start()),
-                new FailoverPolicy.Flapping(2, Duration.ofMinutes(10)));
+                new FailoverPolicy.Flapping(2, Duration.ofMinutes(10)),
+                List.of(),
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
     }
 
     static Member member(NodeId id) {

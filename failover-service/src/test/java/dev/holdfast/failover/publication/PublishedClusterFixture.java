@@ -81,7 +81,7 @@ public final class PublishedClusterFixture {
 
     private static NodeHealth health(int number, HealthStatus status, Revision version) {
         return new NodeHealth(
-                id(number), status, Optional.of(status), 0, StoreFixtures.SOME_TIME, "set by the test", version);
+                id(number), status, Optional.of(status), 0, StoreFixtures.SOME_TIME, "set by the test", version, false);
     }
 
     /** Redeclares the cluster with another publication, or with none. */

@@ -75,7 +75,8 @@ class SpareReconcilerTest {
                     before.map(NodeHealth::incarnation).orElse(0L) + (status == HealthStatus.UNHEALTHY ? 1 : 0),
                     now,
                     "test",
-                    before.map(NodeHealth::version).orElse(Revision.NONE)));
+                    before.map(NodeHealth::version).orElse(Revision.NONE),
+                    false));
         });
     }
 

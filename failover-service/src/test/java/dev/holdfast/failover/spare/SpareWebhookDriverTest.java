@@ -164,7 +164,8 @@ class SpareWebhookDriverTest {
                         0,
                         now,
                         "test",
-                        change.health(node).map(NodeHealth::version).orElse(Revision.NONE)));
+                        change.health(node).map(NodeHealth::version).orElse(Revision.NONE),
+                        false));
             });
         }
 

@@ -80,7 +80,7 @@ class SyntheticAgentReportsTest {
                 new Cluster(MAIL, StoreFixtures.withWebhook(plain.withRoutes(List.of()), WEBHOOK), new Revision(1));
         List<NodeHealth> health = new ArrayList<>();
         verdicts.forEach((node, status) ->
-                health.add(new NodeHealth(node, status, Optional.of(status), 0, now, "test", new Revision(1))));
+                health.add(new NodeHealth(node, status, Optional.of(status), 0, now, "test", new Revision(1), false)));
         return ClusterState.ClusterSnapshot.of(
                 cluster,
                 verdicts.keySet().stream().map(SyntheticAgentReportsTest::node).toList(),

@@ -57,7 +57,7 @@ final class WarmUpCluster implements AutoCloseable {
             NodeTls.DEFAULT,
             Balancing.DEFAULT,
             new Retries(3, Optional.empty(), true, TIMEOUT, 100, 10_000),
-            new Ejection(0, TIMEOUT, TIMEOUT, 0),
+            new Ejection(0, 50, Optional.empty(), TIMEOUT, TIMEOUT, 0),
             Limits.NONE,
             new HttpRouting.Check("/", TIMEOUT, TIMEOUT),
             Optional.empty(),

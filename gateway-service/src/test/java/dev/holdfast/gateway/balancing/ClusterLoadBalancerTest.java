@@ -57,6 +57,7 @@ class ClusterLoadBalancerTest {
             50,
             false,
             Duration.ofSeconds(100),
+            Optional.empty(),
             Optional.empty());
 
     private final RoutingTableHolder table = new RoutingTableHolder();
@@ -101,7 +102,8 @@ class ClusterLoadBalancerTest {
             value = BalancingPolicy.class,
             names = {"WEIGHTED_ROUND_ROBIN", "LEAST_REQUEST"})
     void prefersLocalZoneAndSpillsOverExcess(BalancingPolicy policy) {
-        Balancing balancing = new Balancing(policy, Optional.empty(), 0, true, Duration.ZERO, Optional.empty());
+        Balancing balancing =
+                new Balancing(policy, Optional.empty(), 0, true, Duration.ZERO, Optional.empty(), Optional.empty());
         ClusterLoadBalancer near = balancer(Optional.of(new Locality(new RegionId("r"), new ZoneId("a"))));
         ClusterLoadBalancer elsewhere = balancer(Optional.of(new Locality(new RegionId("r"), new ZoneId("c"))));
         List<Node> nodes = List.of(in("a", "a1"), in("b", "b1"), in("b", "b2"), in("a", "a2"));
@@ -218,7 +220,8 @@ class ClusterLoadBalancerTest {
                 50,
                 false,
                 Duration.ZERO,
-                Optional.of(new StickyCookie("node", Optional.empty(), StickyCookie.Scope.NODE)));
+                Optional.of(new StickyCookie("node", Optional.empty(), StickyCookie.Scope.NODE)),
+                Optional.empty());
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         List<Node> nodes = List.of(node("a", 0), node("b", 0), node("c", 0));
         declare(balancing, nodes, 3);
@@ -395,7 +398,8 @@ class ClusterLoadBalancerTest {
                 0,
                 false,
                 Duration.ZERO,
-                Optional.of(new StickyCookie("region", Optional.empty(), StickyCookie.Scope.REGION)));
+                Optional.of(new StickyCookie("region", Optional.empty(), StickyCookie.Scope.REGION)),
+                Optional.empty());
         List<Node> nodes = List.of(
                 TestClusters.in("eu", node("eu1", 0)),
                 TestClusters.in("us", node("us1", 0)),

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
@@ -235,7 +236,8 @@ class OutlierDetectorTest {
     /** An ejected node may respond to an earlier request, or receive requests in panic mode. */
     @Test
     void successDuringLongEjectionDoesNotPreventLeavingHalfOpenState() {
-        RoutedCluster cluster = cluster(4, 4, new Ejection(5, Duration.ofSeconds(20), Duration.ofMinutes(5), 50));
+        RoutedCluster cluster =
+                cluster(4, 4, new Ejection(5, 50, Optional.empty(), Duration.ofSeconds(20), Duration.ofMinutes(5), 50));
         fail(cluster, N0, 5);
         advanceClock(Duration.ofSeconds(15));
         detector.recordSuccess(cluster.id(), N0);
@@ -278,14 +280,14 @@ class OutlierDetectorTest {
 
     @Test
     void neverEjectsLastAvailableNode() {
-        Ejection all = new Ejection(1, Duration.ofSeconds(10), Duration.ofMinutes(5), 100);
+        Ejection all = new Ejection(1, 50, Optional.empty(), Duration.ofSeconds(10), Duration.ofMinutes(5), 100);
         assertThat(fail(cluster(1, 1, all), N0, 10)).isFalse();
         assertThat(fail(cluster(3, 1, all), N0, 10)).isFalse();
     }
 
     @Test
     void isDisabledWhenConsecutiveFailuresIsZero() {
-        Ejection off = new Ejection(0, Duration.ofSeconds(10), Duration.ofMinutes(5), 100);
+        Ejection off = new Ejection(0, 50, Optional.empty(), Duration.ofSeconds(10), Duration.ofMinutes(5), 100);
         assertThat(fail(cluster(4, 4, off), N0, 100)).isFalse();
     }
 
@@ -327,7 +329,9 @@ class OutlierDetectorTest {
             @ForAll @IntRange(max = 12) int healthy,
             @ForAll @IntRange(max = 100) int cap) {
         RoutedCluster cluster = cluster(
-                size, Math.min(size, healthy), new Ejection(1, Duration.ofSeconds(10), Duration.ofMinutes(5), cap));
+                size,
+                Math.min(size, healthy),
+                new Ejection(1, 50, Optional.empty(), Duration.ofSeconds(10), Duration.ofMinutes(5), cap));
         OutlierDetector fresh = new OutlierDetector(() -> Instant.EPOCH, () -> 0);
         cluster.serving().forEach(target -> fresh.recordFailure(cluster, target.id(), FailureKind.FAILED));
         int ejected = fresh.ejectedNodes(cluster.id()).size();

@@ -188,8 +188,9 @@ class GlobalGatewayStateMapperTest {
                         50,
                         false,
                         Duration.ZERO,
-                        Optional.of(cookie)),
-                new Ejection(7, Duration.ofSeconds(1), Duration.ofSeconds(2), 50),
+                        Optional.of(cookie),
+                        Optional.empty()),
+                new Ejection(7, 50, Optional.empty(), Duration.ofSeconds(1), Duration.ofSeconds(2), 50),
                 new Route("gateways.example", "/"));
     }
 

@@ -134,7 +134,7 @@ public final class TestClusters {
 
     public static NodeHealth health(NodeId node, boolean healthy) {
         HealthStatus status = healthy ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY;
-        return new NodeHealth(node, status, Optional.of(status), 0, Instant.EPOCH, "test", Revision.NONE);
+        return new NodeHealth(node, status, Optional.of(status), 0, Instant.EPOCH, "test", Revision.NONE, false);
     }
 
     public static ClusterState.ClusterSnapshot members(

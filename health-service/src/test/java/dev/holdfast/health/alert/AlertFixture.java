@@ -126,7 +126,8 @@ final class AlertFixture implements ReplicaReports {
                             0,
                             now,
                             "test",
-                            before.map(NodeHealth::version).orElse(Revision.NONE)));
+                            before.map(NodeHealth::version).orElse(Revision.NONE),
+                            false));
                 })
                 .toList());
     }

@@ -156,7 +156,7 @@ class VerdictDeciderTest {
                 new Voter(2, 3, false, false, Optional.of(Opinion.DOWN)),
                 new Voter(3, 3, true, true, Optional.of(Opinion.DOWN)));
         NodeHealth healthy = new NodeHealth(
-                NODE, HealthStatus.HEALTHY, Optional.of(HealthStatus.HEALTHY), 4, NOW, "", new Revision(9));
+                NODE, HealthStatus.HEALTHY, Optional.of(HealthStatus.HEALTHY), 4, NOW, "", new Revision(9), false);
         NodeHealth after = decide(alone, Optional.of(healthy)).change().orElseThrow();
         assertThat(after.status()).isEqualTo(HealthStatus.UNKNOWN);
         assertThat(after.routable()).isTrue();
@@ -248,7 +248,8 @@ class VerdictDeciderTest {
                         incarnation,
                         NOW.minusSeconds(9),
                         "before",
-                        new Revision(3)))
+                        new Revision(3),
+                        false))
                 .optional();
     }
 

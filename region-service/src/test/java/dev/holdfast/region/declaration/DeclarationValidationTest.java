@@ -306,7 +306,7 @@ class DeclarationValidationTest {
     /** Returns a verdict for incarnation 5. */
     private static NodeHealth health(Node node, HealthStatus status) {
         return new NodeHealth(
-                node.id(), status, Optional.of(status), 5, Instant.EPOCH, "2 of 3 agree", new Revision(3));
+                node.id(), status, Optional.of(status), 5, Instant.EPOCH, "2 of 3 agree", new Revision(3), false);
     }
 
     private static List<FieldError> check(String declaration) {

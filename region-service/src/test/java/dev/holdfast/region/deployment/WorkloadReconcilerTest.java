@@ -218,7 +218,8 @@ class WorkloadReconcilerTest {
                 0,
                 before.since(),
                 "no response",
-                before.version());
+                before.version(),
+                false);
     }
 
     private List<Instance> instances() {

@@ -149,7 +149,8 @@ class EvacuationReconcilerTest {
                             0,
                             change.now(),
                             "set by the test",
-                            before.map(NodeHealth::version).orElse(Revision.NONE)));
+                            before.map(NodeHealth::version).orElse(Revision.NONE),
+                            false));
                 }
             });
             return true;

@@ -147,6 +147,6 @@ class SynchronizationDeciderTest {
     private static Optional<NodeHealth> health(HealthStatus status, long incarnation) {
         Optional<HealthStatus> decided = Optional.of(status == HealthStatus.UNKNOWN ? HealthStatus.HEALTHY : status);
         return Optional.of(new NodeHealth(
-                JOINING.id(), status, decided, incarnation, Instant.EPOCH, "2 of 3 agree", Revision.NONE));
+                JOINING.id(), status, decided, incarnation, Instant.EPOCH, "2 of 3 agree", Revision.NONE, false));
     }
 }

@@ -112,7 +112,8 @@ class RemovalsApiTest extends ApiTest {
                         1,
                         change.now(),
                         "",
-                        health.version()));
+                        health.version(),
+                        false));
             });
         }
 

@@ -38,18 +38,6 @@ public record NodeHealth(
         }
     }
 
-    /** Creates a verdict for a node that is not degraded. */
-    public NodeHealth(
-            NodeId node,
-            HealthStatus status,
-            Optional<HealthStatus> decided,
-            long incarnation,
-            Instant since,
-            String reason,
-            Revision version) {
-        this(node, status, decided, incarnation, since, reason, version, false);
-    }
-
     /**
      * Returns whether routing treats the node as healthy. Uses the last quorum decision, even while the status is
      * UNKNOWN.

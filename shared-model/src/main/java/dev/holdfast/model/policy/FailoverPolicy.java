@@ -53,8 +53,17 @@ public record FailoverPolicy(
         FailureDomain failureDomain)
         implements FailoverPolicyBuilder.With {
 
-    public static final FailoverPolicy DEFAULT =
-            new FailoverPolicy(Durability.QUORUM, 1, OnCrash.FAIL_OVER, 1L << 20, Timing.DEFAULT, Flapping.DEFAULT);
+    public static final FailoverPolicy DEFAULT = new FailoverPolicy(
+            Durability.QUORUM,
+            1,
+            OnCrash.FAIL_OVER,
+            1L << 20,
+            Timing.DEFAULT,
+            Flapping.DEFAULT,
+            List.of(),
+            Verification.NONE,
+            OnStandbyLoss.WAIT,
+            FailureDomain.NODE);
 
     /** The durability guarantee of an acknowledged write. */
     public enum Durability {
@@ -210,27 +219,6 @@ public record FailoverPolicy(
         verification = requireNonNullElse(verification, Verification.NONE);
         onStandbyLoss = requireNonNullElse(onStandbyLoss, OnStandbyLoss.WAIT);
         failureDomain = requireNonNullElse(failureDomain, FailureDomain.NODE);
-    }
-
-    /** Creates a policy without hooks or consistency checks. */
-    public FailoverPolicy(
-            Durability durability,
-            Integer synchronousStandbys,
-            OnCrash onCrash,
-            Long maximumLagOnFailover,
-            Timing timing,
-            Flapping flapping) {
-        this(
-                durability,
-                synchronousStandbys,
-                onCrash,
-                maximumLagOnFailover,
-                timing,
-                flapping,
-                List.of(),
-                Verification.NONE,
-                OnStandbyLoss.WAIT,
-                FailureDomain.NODE);
     }
 
     /** Returns the hook with this name, if it is declared. */

@@ -42,18 +42,7 @@ public record Balancing(
 
     /** Creates settings without zone preference, slow start or sticky cookie. */
     public Balancing(BalancingPolicy policy, Optional<HashKey> hashKey, Integer panicThreshold) {
-        this(policy, hashKey, panicThreshold, false, Duration.ZERO, Optional.empty());
-    }
-
-    /** Creates settings without a region preference. */
-    public Balancing(
-            BalancingPolicy policy,
-            Optional<HashKey> hashKey,
-            Integer panicThreshold,
-            Boolean preferZone,
-            Duration slowStart,
-            Optional<StickyCookie> stickyCookie) {
-        this(policy, hashKey, panicThreshold, preferZone, slowStart, stickyCookie, Optional.empty());
+        this(policy, hashKey, panicThreshold, false, Duration.ZERO, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with this region preference. */

@@ -32,7 +32,8 @@ public record Ejection(
         @DurationMin(millis = 100) @DurationMax(hours = 24) Duration maxEjectionTime,
         @Min(0) @Max(100) Integer maxEjectionPercent) {
 
-    public static final Ejection DEFAULT = new Ejection(5, Duration.ofSeconds(10), Duration.ofMinutes(5), 50);
+    public static final Ejection DEFAULT =
+            new Ejection(5, 50, Optional.empty(), Duration.ofSeconds(10), Duration.ofMinutes(5), 50);
 
     public Ejection {
         consecutiveFailures = requireNonNullElse(consecutiveFailures, 5);
@@ -40,14 +41,5 @@ public record Ejection(
         baseEjectionTime = requireNonNullElse(baseEjectionTime, Duration.ofSeconds(10));
         maxEjectionTime = requireNonNullElse(maxEjectionTime, Duration.ofMinutes(5));
         maxEjectionPercent = requireNonNullElse(maxEjectionPercent, 50);
-    }
-
-    /** Creates settings with the default failure rate and no slow-response threshold. */
-    public Ejection(
-            Integer consecutiveFailures,
-            Duration baseEjectionTime,
-            Duration maxEjectionTime,
-            Integer maxEjectionPercent) {
-        this(consecutiveFailures, 50, Optional.empty(), baseEjectionTime, maxEjectionTime, maxEjectionPercent);
     }
 }

@@ -72,7 +72,8 @@ class ClusterStateTest {
                     Revision.NONE));
             if (letter != '?') {
                 HealthStatus status = letter == 'u' ? HealthStatus.UNHEALTHY : HealthStatus.HEALTHY;
-                verdicts.add(new NodeHealth(id, status, Optional.of(status), 0, Instant.EPOCH, "seen", Revision.NONE));
+                verdicts.add(new NodeHealth(
+                        id, status, Optional.of(status), 0, Instant.EPOCH, "seen", Revision.NONE, false));
             }
         }
         String json = JSON.writeValueAsString(Map.of("dependsOn", dependsOn));

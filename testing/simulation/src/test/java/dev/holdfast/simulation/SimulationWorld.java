@@ -95,7 +95,11 @@ final class SimulationWorld {
                         Duration.ofMillis(LEASE),
                         Duration.ofMillis(200),
                         Duration.ofMillis(START_TIMEOUT)),
-                new FailoverPolicy.Flapping(1000, Duration.ofMinutes(1)));
+                new FailoverPolicy.Flapping(1000, Duration.ofMinutes(1)),
+                List.of(),
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
         Set<NodeId> standbys = new HashSet<>();
         for (int number = 1; number <= count; number++) {
             SimulatedNode node = new SimulatedNode(this, "pg-" + number, 0.97 + 0.01 * number);
@@ -149,7 +153,11 @@ final class SimulationWorld {
                 policy.onCrash(),
                 maximumLag,
                 policy.timing(),
-                policy.flapping());
+                policy.flapping(),
+                List.of(),
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
     }
 
     SimulatedNode node(NodeId id) {
@@ -288,7 +296,11 @@ final class SimulationWorld {
                 policy.onCrash(),
                 policy.maximumLagOnFailover(),
                 FailoverPolicy.Timing.DEFAULT,
-                policy.flapping());
+                policy.flapping(),
+                List.of(),
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
         runUntilHealthy();
         SimulatedController first = controllers.getFirst();
         controllers.stream().filter(other -> other != first).forEach(other -> other.stalledUntil = Long.MAX_VALUE);

@@ -186,7 +186,8 @@ class OperationPlanTest {
                 1,
                 Instant.EPOCH,
                 "2 of 3 agree",
-                new Revision(2));
+                new Revision(2),
+                false);
     }
 
     @Test

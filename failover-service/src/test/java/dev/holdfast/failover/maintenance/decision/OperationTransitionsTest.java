@@ -391,7 +391,7 @@ class OperationTransitionsTest {
                     CHANGED));
             HealthStatus status =
                     (own ? inputs.healthy : inputs.peersHealthy) ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY;
-            health.put(id, new NodeHealth(id, status, Optional.of(status), 0, START, "2 of 3", CHANGED));
+            health.put(id, new NodeHealth(id, status, Optional.of(status), 0, START, "2 of 3", CHANGED, false));
         }
         ClusterSpec spec = SimulatedCluster.settings(inputs.hook);
         return new ClusterState.ClusterSnapshot(

@@ -68,7 +68,8 @@ final class StatusFixtures {
                         0,
                         HEALTHY_SINCE,
                         "2 of 3 observers report it up",
-                        Revision.NONE));
+                        Revision.NONE,
+                        false));
             }
             return true;
         });
@@ -218,7 +219,8 @@ final class StatusFixtures {
                         0,
                         HEALTHY_SINCE,
                         "2 of 3 observers report it down",
-                        health.version()));
+                        health.version(),
+                        false));
             }
             return true;
         });

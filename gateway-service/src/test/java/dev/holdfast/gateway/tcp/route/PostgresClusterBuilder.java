@@ -149,7 +149,7 @@ public final class PostgresClusterBuilder {
         HealthStatus status = healthy ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY;
         health.put(
                 node.id(),
-                new NodeHealth(node.id(), status, Optional.of(status), 0, Instant.EPOCH, "test", Revision.NONE));
+                new NodeHealth(node.id(), status, Optional.of(status), 0, Instant.EPOCH, "test", Revision.NONE, false));
         return this;
     }
 

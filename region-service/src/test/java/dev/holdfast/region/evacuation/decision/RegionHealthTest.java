@@ -57,7 +57,8 @@ class RegionHealthTest {
     }
 
     private static NodeHealth verdict(Node node, HealthStatus status) {
-        return new NodeHealth(node.id(), status, Optional.of(status), 0, SOME_TIME, "set by the test", Revision.NONE);
+        return new NodeHealth(
+                node.id(), status, Optional.of(status), 0, SOME_TIME, "set by the test", Revision.NONE, false);
     }
 
     /** Returns traffic with the given errors out of 100 responses per second in each region. */

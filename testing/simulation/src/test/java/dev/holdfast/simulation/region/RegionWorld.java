@@ -302,7 +302,7 @@ final class RegionWorld {
                             Optional.of(0L),
                             Revision.NONE));
                     health.add(new NodeHealth(
-                            replica.node(), status, Optional.of(status), 0, now, "simulated", Revision.NONE));
+                            replica.node(), status, Optional.of(status), 0, now, "simulated", Revision.NONE, false));
                 }));
         Set<RegionId> off = regions.keySet().stream()
                 .filter(region -> control(region).state() == ControlState.OFF)

@@ -104,7 +104,7 @@ final class StoreWarmUp implements ApplicationRunner {
                 Revision.NONE);
         change.putNodes(List.of(node));
         NodeHealth health = change.put(new NodeHealth(
-                node.id(), HealthStatus.UNKNOWN, Optional.empty(), 0, change.now(), NAME, Revision.NONE));
+                node.id(), HealthStatus.UNKNOWN, Optional.empty(), 0, change.now(), NAME, Revision.NONE, false));
         change.put(health);
         change.put(new Operation(
                 OperationId.derivedFrom(id),
