@@ -756,6 +756,11 @@ public final class PostgresEngine {
         return local.isReady();
     }
 
+    /** Returns whether any server process remains, including one that has outlived the postmaster. */
+    public boolean hasProcesses() {
+        return local.hasProcesses();
+    }
+
     public boolean hasData() {
         return local.dataDirectory().exists();
     }
