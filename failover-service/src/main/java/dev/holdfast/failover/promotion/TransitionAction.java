@@ -80,6 +80,8 @@ enum TransitionAction {
                         describeCause(failover.operator(), failover.reason()),
                         failover.target(),
                         failover.allowDataLoss() ? Optional.of(failover.reason()) : Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.empty());
             case Switchover switchover ->
                 new ActiveFailover(
@@ -88,6 +90,8 @@ enum TransitionAction {
                                 conditions.snapshot().now(),
                                 describeCause(switchover.operator(), switchover.reason()),
                                 switchover.target(),
+                                Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty())
                         .withAwaitingPoolers(conditions.snapshot().hasPoolers());
@@ -105,6 +109,8 @@ enum TransitionAction {
                 conditions.primary(),
                 conditions.snapshot().now(),
                 describeCause(conditions),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());

@@ -46,7 +46,16 @@ class HookPlannerTest {
     }
 
     private static ActiveFailover activeFailover(ActiveFailover.Kind kind) {
-        return new ActiveFailover(kind, A, NOW, "requested by me", Optional.of(B), Optional.empty(), Optional.empty());
+        return new ActiveFailover(
+                kind,
+                A,
+                NOW,
+                "requested by me",
+                Optional.of(B),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Stores a decision with these events and the given resulting state. */

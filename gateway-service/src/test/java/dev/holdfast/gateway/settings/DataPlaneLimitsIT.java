@@ -94,7 +94,8 @@ class DataPlaneLimitsIT {
         assertThat(post(MEBIBYTE + 1)).isEqualTo(413);
         assertThat(postChunked(MEBIBYTE + 1)).isEqualTo(413);
 
-        Limits larger = new Limits(Optional.empty(), Optional.empty(), Optional.of(2L * MEBIBYTE), Optional.empty());
+        Limits larger = new Limits(
+                Optional.empty(), Optional.empty(), Optional.of(2L * MEBIBYTE), Optional.empty(), Optional.empty());
         gateway.redeclare(TestSettings.withLimits(larger));
         assertThat(post(2 * MEBIBYTE)).isEqualTo(200);
         assertThat(postChunked(2 * MEBIBYTE + 1)).isEqualTo(413);
@@ -215,8 +216,12 @@ class DataPlaneLimitsIT {
     @Test
     void abortsResponseAfterClusterStreamIdleTimeout() {
         start(Duration.ofSeconds(2));
-        gateway.redeclare(TestSettings.withLimits(
-                new Limits(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(Duration.ofMillis(400)))));
+        gateway.redeclare(TestSettings.withLimits(new Limits(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(Duration.ofMillis(400)),
+                Optional.empty())));
         nodes.forEach(node -> node.setBehavior(
                 (request, response) -> response.sendString(Flux.concat(Mono.just("first"), Mono.<String>never()))));
         assertThatThrownBy(() -> gateway.get("/")).hasRootCauseInstanceOf(IOException.class);

@@ -1,6 +1,5 @@
 package dev.holdfast.health.evidence;
 
-import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.NodeId;
@@ -14,8 +13,7 @@ final class NodeLookup {
     private NodeLookup() {}
 
     static Node requireNode(StateView view, NodeId id) {
-        return view.node(id)
-                .orElseThrow(() -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Node " + id + " does not exist."));
+        return view.node(id).orElseThrow(() -> ProblemException.notFound(id));
     }
 
     static HealthCheck healthCheck(StateView view, Node node) {

@@ -7,6 +7,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -35,8 +36,6 @@ import org.springframework.stereotype.Component;
 /** Reads and modifies evacuations within a store transaction. */
 @Component
 final class EvacuationService {
-
-    private static final int FULL_SHARE = 100;
 
     private final DocumentProcessor documents;
 
@@ -151,7 +150,7 @@ final class EvacuationService {
                         "must be greater than the previous stage (got " + stages.get(i) + ")");
             }
         }
-        if (!stages.isEmpty() && stages.getLast() != FULL_SHARE) {
+        if (!stages.isEmpty() && stages.getLast() != RoutingControl.FULL_SHARE) {
             violations.add(
                     "plan.stages[" + (stages.size() - 1) + "]",
                     "must be 100, because the last stage moves all traffic (got " + stages.getLast() + ")");
@@ -180,7 +179,8 @@ final class EvacuationService {
             return acceptedResponse(change, evacuation);
         }
         if (action == EvacuationCommand.ABORT && evacuation.movedPercent() > 0) {
-            RoutingControlService.set(change, evacuation.region(), ControlSetting.on(FULL_SHARE), caller, why)
+            RoutingControlService.set(
+                            change, evacuation.region(), ControlSetting.on(RoutingControl.FULL_SHARE), caller, why)
                     .ifPresent(violation -> {
                         throw new ProblemException(ProblemCode.SAFETY_RULE_VIOLATED, violation);
                     });

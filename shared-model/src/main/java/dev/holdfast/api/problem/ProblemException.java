@@ -1,6 +1,7 @@
 package dev.holdfast.api.problem;
 
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.Rejection;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,11 @@ public class ProblemException extends RuntimeException {
     public static ProblemException rejected(Rejection rejection) {
         return new ProblemException(
                 ProblemCode.FAILOVER_REJECTED, rejection.reason() + ".", List.of(), Optional.of(rejection.code()));
+    }
+
+    /** Returns a {@code node-not-found} problem. */
+    public static ProblemException notFound(NodeId node) {
+        return new ProblemException(ProblemCode.NODE_NOT_FOUND, "Node " + node + " does not exist.");
     }
 
     /** Returns a {@code cluster-not-found} problem. */

@@ -33,27 +33,6 @@ public record ActiveFailover(
         Optional<Boolean> awaitingPoolers)
         implements ActiveFailoverBuilder.With {
 
-    /** Creates a failover in which no candidate needs to catch up. */
-    public ActiveFailover(
-            Kind kind,
-            NodeId formerPrimary,
-            Instant startedAt,
-            String cause,
-            Optional<NodeId> target,
-            Optional<String> allowDataLoss,
-            Optional<NodeId> lastFailedCandidate) {
-        this(
-                kind,
-                formerPrimary,
-                startedAt,
-                cause,
-                target,
-                allowDataLoss,
-                lastFailedCandidate,
-                Optional.empty(),
-                Optional.empty());
-    }
-
     public enum Kind {
         AUTOMATIC_FAILOVER,
         MANUAL_FAILOVER,
@@ -81,7 +60,15 @@ public record ActiveFailover(
         // The record has already replaced the old primary, so a switchover continues as a failover.
         Kind next = kind == Kind.SWITCHOVER ? Kind.MANUAL_FAILOVER : kind;
         return new ActiveFailover(
-                next, formerPrimary, startedAt, cause, Optional.empty(), allowDataLoss, Optional.of(candidate));
+                next,
+                formerPrimary,
+                startedAt,
+                cause,
+                Optional.empty(),
+                allowDataLoss,
+                Optional.of(candidate),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public ActiveFailover withAwaitingPoolers(boolean awaiting) {

@@ -28,17 +28,8 @@ public record Limits(
 
     public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
 
-    /** Creates limits with an unknown node rate. */
-    public Limits(
-            Optional<Integer> nodeRequests,
-            Optional<Integer> clusterRequests,
-            Optional<Long> bodySize,
-            Optional<Duration> streamIdleTimeout) {
-        this(nodeRequests, clusterRequests, bodySize, streamIdleTimeout, Optional.empty());
-    }
-
     /** Creates limits on in-flight requests only. */
     public Limits(Optional<Integer> nodeRequests, Optional<Integer> clusterRequests) {
-        this(nodeRequests, clusterRequests, Optional.empty(), Optional.empty());
+        this(nodeRequests, clusterRequests, Optional.empty(), Optional.empty(), Optional.empty());
     }
 }

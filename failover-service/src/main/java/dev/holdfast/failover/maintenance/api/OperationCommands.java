@@ -1,18 +1,13 @@
 package dev.holdfast.failover.maintenance.api;
 
-import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.maintenance.decision.OperationPlan;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationSubject;
@@ -31,15 +26,6 @@ public final class OperationCommands {
 
     public OperationCommands(Supplier<UUID> ids) {
         this.ids = ids;
-    }
-
-    Node requireNode(StateView view, NodeId id) {
-        return view.node(id)
-                .orElseThrow(() -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Node " + id + " does not exist."));
-    }
-
-    Cluster requireCluster(StateView view, ClusterId id) {
-        return view.cluster(id).orElseThrow(() -> ProblemException.notFound(id));
     }
 
     /** Starts an operation of any type with a new ID. */

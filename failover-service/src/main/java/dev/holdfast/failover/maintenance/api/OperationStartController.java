@@ -1,5 +1,6 @@
 package dev.holdfast.failover.maintenance.api;
 
+import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.maintenance.decision.OperationParametersBuilder;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.maintenance.decision.OperationType;
@@ -154,7 +155,7 @@ class OperationStartController {
                 .build();
         OperationSpec spec = new OperationSpec(OperationType.ROLLING_RESTART, Optional.empty(), parameters);
         return start(write, request, spec, change -> {
-            Cluster cluster = commands.requireCluster(change, id);
+            Cluster cluster = change.cluster(id).orElseThrow(() -> ProblemException.notFound(id));
             write.preconditions().require("cluster " + id, Optional.of(cluster.version()));
             return id;
         });
@@ -175,7 +176,7 @@ class OperationStartController {
 
     private Function<StateChange, ClusterId> clusterOfNode(NodeId id, WriteRequest write) {
         return change -> {
-            Node node = commands.requireNode(change, id);
+            Node node = change.node(id).orElseThrow(() -> ProblemException.notFound(id));
             write.preconditions().require("node " + id, Optional.of(node.version()));
             return node.cluster();
         };

@@ -82,6 +82,8 @@ class ReadWriteRouteTest {
                 "test",
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(choice(route(cluster().primary(fencing.with(Optional.of(switchover.withAwaitingPoolers(true)))))))
