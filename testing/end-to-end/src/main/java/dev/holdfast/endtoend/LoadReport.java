@@ -4,6 +4,7 @@ import dev.holdfast.endtoend.OpenLoopLoad.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,20 @@ public record LoadReport(List<Outcome> outcomes) {
 
     public double errorRate() {
         return (double) errors().size() / outcomes.size();
+    }
+
+    /**
+     * Counts the requests that were in flight between the first and the last error. Requests can reach the gateway in
+     * another order than they were scheduled, so the scheduled times alone do not delimit that period.
+     */
+    long requestsInFlightDuringErrors() {
+        Instant from =
+                Collections.min(errors().stream().map(Outcome::scheduledAt).toList());
+        Instant to = Collections.max(errors().stream().map(Outcome::completedAt).toList());
+        return outcomes.stream()
+                .filter(outcome -> !outcome.completedAt().isBefore(from)
+                        && !outcome.scheduledAt().isAfter(to))
+                .count();
     }
 
     /** Counts the requests scheduled in the time range that the node served. */

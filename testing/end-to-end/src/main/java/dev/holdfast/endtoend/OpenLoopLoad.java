@@ -159,6 +159,10 @@ public final class OpenLoopLoad implements AutoCloseable {
      */
     public record Outcome(Instant scheduledAt, Duration latency, int status, String servedBy, String error) {
 
+        Instant completedAt() {
+            return scheduledAt.plus(latency);
+        }
+
         public boolean isError() {
             return status != 200;
         }

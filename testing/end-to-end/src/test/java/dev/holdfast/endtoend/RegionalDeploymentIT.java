@@ -203,16 +203,11 @@ class RegionalDeploymentIT {
             LoadReport report = load.stop();
             System.out.println("canary that returns errors: " + report);
             assertThat(west.path("phase").asString()).isEqualTo("WAITING");
-            List<Instant> errors = report.errors().stream()
-                    .map(OpenLoopLoad.Outcome::scheduledAt)
-                    .sorted()
-                    .toList();
-            assertThat(errors).isNotEmpty();
-            long requestsDuringErrors = report.outcomes().stream()
-                    .filter(outcome -> !outcome.scheduledAt().isBefore(errors.getFirst())
-                            && !outcome.scheduledAt().isAfter(errors.getLast()))
-                    .count();
-            assertThat(errors).hasSizeLessThanOrEqualTo(Math.toIntExact(requestsDuringErrors / 10 + 1));
+            assertThat(report.errors()).isNotEmpty();
+            // Round robin can select each of the two canary instances once more in an incomplete round.
+            assertThat((long) report.errors().size())
+                    .as("errors of %s", report)
+                    .isLessThanOrEqualTo(report.requestsInFlightDuringErrors() / 10 + 2);
         }
     }
 
