@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.source.doctree.DocCommentTree;
 import com.sun.source.doctree.ThrowsTree;
 import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
@@ -146,7 +147,7 @@ class ThrowsDocumentationTest {
         return switch (path.getLeaf()) {
             case MethodTree method -> isPublicApi(method.getModifiers(), path.getParentPath());
             case ClassTree type -> isPublicApi(type.getModifiers(), path.getParentPath());
-            case Tree other -> other.getKind() == Tree.Kind.COMPILATION_UNIT;
+            case Tree other -> other instanceof CompilationUnitTree;
         };
     }
 
