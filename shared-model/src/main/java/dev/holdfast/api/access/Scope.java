@@ -65,9 +65,9 @@ public enum Scope {
             "DELETE /api/v1/host/instances/*",
             "GET /api/v1/host/instances/*/output");
 
-    @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of immutable patterns.
     private static final int SHA256_BYTES = 32;
 
+    @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of immutable patterns.
     private final List<Pattern> requests;
 
     /** Each request is a method and a path in which {@code *} matches one segment. */
