@@ -46,7 +46,7 @@ class UnknownConstantsTest {
             JobStatus.State.RUNNING,
             InstanceReport.State.RESTARTING,
             RepositoryListing.State.IN_PROGRESS,
-            BackupIntegrity.NOT_CHECKED,
+            BackupIntegrity.CORRUPT,
             BackupDefect.Kind.FAILED_VERIFICATION);
 
     @ParameterizedTest

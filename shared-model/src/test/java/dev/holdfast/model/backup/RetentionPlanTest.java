@@ -13,6 +13,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class RetentionPlanTest {
 
@@ -73,6 +75,15 @@ class RetentionPlanTest {
                 .filter(segment -> plan.keepsWal(timeline, segment))
                 .boxed()
                 .toList();
+    }
+
+    @Test
+    void keepsGoodBackupsIfOnlyALaterVersionKnowsTheIntegrityOfTheNewest() {
+        JsonMapper json = HoldfastJson.tolerantMapper();
+        Backup unknown = json.treeToValue(json.<ObjectNode>valueToTree(C).put("integrity", "LATER"), Backup.class);
+
+        assertThat(plan(A, B, unknown).base()).contains(B);
+        assertThat(expired(A, B, unknown)).containsExactly("A");
     }
 
     @Test
