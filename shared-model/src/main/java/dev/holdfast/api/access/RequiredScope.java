@@ -1,6 +1,7 @@
 package dev.holdfast.api.access;
 
 import dev.holdfast.api.ControlPlaneSnapshots;
+import dev.holdfast.api.feed.RoutingUpdate;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
@@ -47,8 +48,8 @@ public final class RequiredScope {
      */
     public static Optional<Scope> of(String method, String rawPath) {
         String path = decode(rawPath);
-        if (path.equals(ControlPlaneSnapshots.PATH)) {
-            // Even the export, because it contains secrets.
+        if (path.equals(ControlPlaneSnapshots.PATH) || path.equals(RoutingUpdate.PATH)) {
+            // Even for reads, because the export and the feed contain secrets.
             return Optional.of(Scope.ADMIN);
         }
         if (READ_METHODS.contains(method)) {

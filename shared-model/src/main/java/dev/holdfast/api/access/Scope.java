@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * scope lists the only requests that it allows. See ADR 44.
  */
 public enum Scope {
-    /** Reading all resources. */
+    /** Reading all resources, with their secrets masked. */
     READ,
     /** Commands that do not change the declared topology: drain, maintenance, restart, probe. */
     OPERATE,

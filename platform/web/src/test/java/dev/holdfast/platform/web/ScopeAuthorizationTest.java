@@ -102,6 +102,12 @@ class ScopeAuthorizationTest {
         assertThat(send(Scope.ADMIN, operation).getStatus()).isEqualTo(403);
     }
 
+    @ParameterizedTest
+    @CsvSource({"GET /api/v1/routing-feed?gateway=a", "GET /api/v1/routing%2Dfeed"})
+    void readersCannotGetTheSecretsOfRoutesFromTheFeed(String operation) throws Exception {
+        assertThat(send(Scope.READ, operation).getStatus()).isEqualTo(403);
+    }
+
     @Test
     void onlyServicesActOnBehalfOfUsers() throws Exception {
         assertThat(send(Scope.SERVICE, "POST /api/v1/clusters/x/switchover").getContentAsString())
@@ -125,7 +131,8 @@ class ScopeAuthorizationTest {
                         || !(NODE_AGENT.contains(operation) || HOST_AGENT.contains(operation)))
                 .toList();
         List<String> withoutAdmin = forPeople.stream()
-                .filter(operation -> !operation.matches("POST /api/v1/restores.*|.* /api/v1/snapshots/control-plane"))
+                .filter(operation ->
+                        !operation.matches("POST /api/v1/restores.*|.* /api/v1/(snapshots/control-plane|routing-feed)"))
                 .toList();
         return switch (scope) {
             case READ ->
