@@ -27,6 +27,11 @@ public final class SecretFields {
 
     private static final int MAX_QUOTED_KEY = 63;
 
+    private static final List<Function<Object, Optional<?>>> IDENTITIES = List.of(
+            item -> Optional.of(map(item, secret -> Secret.of(secret.toString()))),
+            item -> Optional.of(map(item, _ -> Secret.MASK)),
+            SecretFields::keyOf);
+
     private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
         @Override
         protected RecordComponent[] computeValue(Class<?> type) {
@@ -161,20 +166,19 @@ public final class SecretFields {
     }
 
     /**
-     * Returns the stored item for each index that has one. Items that differ only in their secrets are paired first, in
-     * order, unless their number has changed. The remaining items are paired if their key is unique.
+     * Returns the stored item for each index that has one. Items that look the same in a response are paired first,
+     * then those that differ only in their secrets, and then those with the same key.
      */
     private static Map<Integer, Object> pairItems(List<?> declared, List<?> stored) {
         List<@Nullable Object> unpaired = new ArrayList<>(declared);
         List<@Nullable Object> unused = new ArrayList<>(stored);
         Map<Integer, Object> pairs = new HashMap<>();
-        for (boolean byKey : List.of(false, true)) {
-            Function<Object, Optional<?>> identity =
-                    byKey ? SecretFields::keyOf : item -> Optional.of(map(item, _ -> Secret.MASK));
+        for (Function<Object, Optional<?>> identity : IDENTITIES) {
             Map<Object, List<Integer>> candidates = indexesBy(identity, unused);
             indexesBy(identity, unpaired).forEach((id, indexes) -> {
                 List<Integer> matches = candidates.getOrDefault(id, List.of());
-                if (matches.size() == indexes.size() && (!byKey || matches.size() == 1)) {
+                if (matches.size() == indexes.size()
+                        && canPairInOrder(indexes.stream().map(declared::get).toList())) {
                     for (int i = 0; i < indexes.size(); i++) {
                         pairs.put(indexes.get(i), stored.get(matches.get(i)));
                         unpaired.set(indexes.get(i), null);
@@ -184,6 +188,13 @@ public final class SecretFields {
             });
         }
         return pairs;
+    }
+
+    /** If one of several similar items was edited, a mask in another could stand for the secret that was removed. */
+    private static boolean canPairInOrder(List<?> items) {
+        return Set.copyOf(items).size() == 1
+                || of(items, Optional.empty()).stream()
+                        .noneMatch(field -> field.secret().isMask());
     }
 
     private static Map<Object, List<Integer>> indexesBy(

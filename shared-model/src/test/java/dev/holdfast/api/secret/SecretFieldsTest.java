@@ -135,6 +135,40 @@ class SecretFieldsTest {
         assertThat(errors).containsExactly("[0].token");
     }
 
+    @Test
+    void followsReorderedItemsThatDifferOnlyInReference() {
+        List<Login> stored = List.of(login("ann", "secret-file:a"), login("ann", "hidden"));
+
+        assertThat(keep(List.of(login("ann", "***"), login("ann", "secret-file:a")), stored))
+                .isEqualTo(stored.reversed());
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void doesNotGuessWhichOfTwoEqualItemsWasReplaced() {
+        List<Login> stored = List.of(login("ann", "revoked"), login("ann", "valid"));
+
+        keep(List.of(login("ann", "***"), login("ann", "new")), stored);
+
+        assertThat(errors).containsExactly("[0].password");
+    }
+
+    @Test
+    void pairsEqualItemsWithoutMasksInOrder() {
+        List<Login> stored = List.of(login("ann", "1"), login("ann", "2"));
+
+        assertThat(SecretFields.of(List.of(login("ann", "1"), login("ann", "3")), Optional.of(stored)))
+                .extracting(field -> field.stored().orElseThrow().reveal())
+                .containsExactly("1", "2");
+    }
+
+    @Test
+    void maskKeepsReference() {
+        List<Login> stored = List.of(login("ann", "secret-file:a"));
+
+        assertThat(keep(List.of(login("ann", "***")), stored)).isEqualTo(stored);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"http://a/x", "https://a:8443/x", "https://a.evil/x", "https://a@evil/x", "a/x"})
     void doesNotSendSecretToAnotherServer(String url) {
