@@ -102,6 +102,9 @@ public final class RouteCompiler {
         });
         CompiledRoute matching = CompiledRoute.of(exchange -> false, null);
         try {
+            // The first result remains if a file's content is not a valid regular expression.
+            Route widened = SecretFields.map(declared, own -> own.inlineValue().isPresent() ? own : ANY_VALUE);
+            matching = compilePredicates(requireValid(widened.withFilters(List.of())));
             matching = compilePredicates(requireValid(route.withFilters(List.of())));
             if (errors.isEmpty()) {
                 return addFilters(matching, requireValid(route));
@@ -109,7 +112,7 @@ public final class RouteCompiler {
             log.error("Route {} serves no requests: {}", route.name(), errors.getFirst());
         } catch (RuntimeException e) {
             log.error(
-                    "Route {} is invalid and serves no requests; declare it again, or upgrade this gateway",
+                    "Route {} is invalid and serves no requests; correct it or its files, or upgrade this gateway",
                     route.name(),
                     e);
         }

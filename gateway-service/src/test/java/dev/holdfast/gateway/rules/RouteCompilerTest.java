@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.gateway.filter.factory.SetRequestHeaderGatewayFilterFactory;
 import org.springframework.cloud.gateway.handler.predicate.HeaderRoutePredicateFactory;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
@@ -69,6 +71,31 @@ class RouteCompilerTest {
                         MockServerHttpRequest.get("/").header("Key", "any")))
                 .rejects(MockServerWebExchange.from(MockServerHttpRequest.get("/")));
         assertThatThrownBy(() -> forwardedKey(route)).isInstanceOf(ProblemException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key ", "first\nsecond", "key("})
+    void failsRequestsThatAPredicateWithAnInvalidFileCouldMatch(String content) throws IOException {
+        Files.writeString(directory.resolve("key"), content);
+        Route route = route("predicates: ['Header=Key, secret-file:key']");
+
+        assertThat(compiler.get(route).predicate()).accepts(requestWithKey("key"));
+        assertThatThrownBy(() -> forwardedKey(route)).isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void unusableFileOfFilterDoesNotWidenPredicate() throws IOException {
+        Files.writeString(directory.resolve("key"), "key");
+        Route route = route(
+                "{predicates: ['Header=Key, secret-file:key'], filters: ['SetRequestHeader=Key, secret-file:missing']}");
+
+        assertThat(compiler.get(route).predicate())
+                .accepts(requestWithKey("key"))
+                .rejects(requestWithKey("other"));
+    }
+
+    private static MockServerWebExchange requestWithKey(String key) {
+        return MockServerWebExchange.from(MockServerHttpRequest.get("/").header("Key", key));
     }
 
     @Test
