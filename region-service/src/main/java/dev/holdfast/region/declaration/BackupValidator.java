@@ -1,12 +1,11 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.backup.BackupLocation;
-import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.backup.RepositoryCredentials;
 import dev.holdfast.model.backup.BackupEngine;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
-import dev.holdfast.model.backup.GcsBucket;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.operation.CronSchedules;
@@ -111,40 +110,16 @@ public final class BackupValidator {
                     field + ".s3.webIdentity",
                     "must not be set together with accessKeyId");
         });
-        repository.azure().ifPresent(container -> {
-            violations.addIf(
-                    container.accountKey().isPresent() == container.sasToken().isPresent(),
-                    field + ".azure",
-                    "must set exactly one of accountKey and sasToken");
-            violations.addIf(
-                    container
-                            .accountKey()
-                            .flatMap(Secret::inlineValue)
-                            .filter(key -> key.length() % 4 != 0 || !key.matches("[A-Za-z0-9+/]+={0,2}"))
-                            .isPresent(),
-                    field + ".azure.accountKey",
-                    "must be in Base64, as Azure shows it");
-            // pgBackRest would quote a malformed token in its error.
-            violations.addIf(
-                    container
-                            .sasToken()
-                            .flatMap(Secret::inlineValue)
-                            .filter(token -> !Stream.of(token.split("&", -1))
-                                    .allMatch(parameter -> parameter.matches("[^=]+=[^=]*")))
-                            .isPresent(),
-                    field + ".azure.sasToken",
-                    "must be a URL-encoded query string, such as \"sv=VERSION&sig=SIGNATURE\"");
-        });
         violations.addIf(
                 repository
-                        .gcs()
-                        .flatMap(GcsBucket::serviceAccountKey)
-                        .flatMap(Secret::inlineValue)
-                        .filter(key ->
-                                !HoldfastJson.hasTextFields(key, List.of("client_email", "private_key", "token_uri")))
+                        .azure()
+                        .filter(azure -> azure.accountKey().isPresent()
+                                == azure.sasToken().isPresent())
                         .isPresent(),
-                field + ".gcs.serviceAccountKey",
-                "must be the content of a JSON key file, with client_email, private_key and token_uri");
+                field + ".azure",
+                "must set exactly one of accountKey and sasToken");
+        RepositoryCredentials.validate(repository)
+                .ifPresent(error -> violations.add(field + "." + error.field(), error.message()));
     }
 
     private static void parse(String field, Optional<String> text, Consumer<String> parser, Violations violations) {

@@ -6,18 +6,15 @@ import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.secret.SecretNotation;
 import dev.holdfast.model.topology.ClusterSpec;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
-import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.cfg.DateTimeFeature;
@@ -71,16 +68,6 @@ public final class HoldfastJson {
                 .addModule(new SimpleModule("holdfast-secret-writer")
                         .addSerializer(SecretNotation.class, new SecretWriter(form)))
                 .build();
-    }
-
-    /** Returns whether the text is a JSON object with these string fields. No error quotes it, so it may be a secret. */
-    public static boolean hasTextFields(String text, List<String> names) {
-        try {
-            JsonNode object = jsonMapper().readTree(text);
-            return names.stream().allMatch(name -> object.path(name).isString());
-        } catch (JacksonException _) {
-            return false;
-        }
     }
 
     /** Enables strict parsing and registers the project's types on a mapper of any format. */

@@ -4,6 +4,8 @@ import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.RepositoryCredentials;
+import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.backup.AzureContainer;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.GcsBucket;
@@ -35,9 +37,14 @@ final class PgBackRestEnvironment {
     /**
      * Returns the variables for commands on this data directory.
      *
-     * @throws IOException if a key file or certificate, which pgBackRest reads only from a file, cannot be written
+     * @throws IOException if a credential is malformed, or if a key file or certificate, which pgBackRest reads only
+     *     from a file, cannot be written
      */
     static Map<String, String> of(BackupLocation location, EngineSettings settings, Path data) throws IOException {
+        FieldError error = RepositoryCredentials.validate(location.repository()).orElse(null);
+        if (error != null) {
+            throw new IOException("backup." + location.name().field() + "." + error.field() + " " + error.message());
+        }
         PgBackRestEnvironment environment = new PgBackRestEnvironment(settings.backupDirectory());
         environment.setGeneralOptions(location, settings, data);
         environment.setRepository(location.repository());
