@@ -14,10 +14,15 @@ import dev.holdfast.testing.TestCertificate;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the admin console client against a real PgBouncer. */
 class AdminSessionIT {
@@ -49,6 +54,36 @@ class AdminSessionIT {
 
             assertThat(bouncer.execute("pgbouncer", "RESUME \"my-db\"")).contains("is not paused");
             assertThat(AdminSession.resume(target, "other", SecretFiles.NONE)).isTrue();
+        }
+    }
+
+    @Test
+    void readsThePasswordFromItsFileForEachSession(@TempDir Path directory) throws Exception {
+        Endpoint address = new Endpoint("127.0.0.1", port);
+        Pooler pooler = new Pooler(
+                address,
+                PgBouncer.ADMIN,
+                Optional.of(Secret.of("secret-file:pooler")),
+                List.of("app"),
+                Optional.empty());
+        List<PoolerTarget> targets = List.of(new PoolerTarget(pooler, address, "app"));
+        SecretFiles files = new SecretFiles(Optional.of(directory));
+        Supplier<Collection<String>> resume = () -> ParallelCalls.run(
+                        targets, Duration.ofSeconds(30), target -> AdminSession.resume(target, "none", files))
+                .failures()
+                .values();
+        try (PgBouncer _ = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.empty())) {
+            assertThat(resume.get()).singleElement().asString().startsWith("cannot use secret-file:pooler");
+
+            Files.writeString(directory.resolve("pooler"), "outdated\n");
+            assertThat(resume.get())
+                    .singleElement()
+                    .asString()
+                    .contains("authentication failed")
+                    .doesNotContain("outdated");
+
+            Files.writeString(directory.resolve("pooler"), PgBouncer.ADMIN_PASSWORD + "\n");
+            assertThat(resume.get()).isEmpty();
         }
     }
 
