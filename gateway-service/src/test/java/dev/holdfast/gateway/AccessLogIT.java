@@ -9,7 +9,6 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.CacheSettings;
 import dev.holdfast.model.traffic.Limits;
 import dev.holdfast.model.traffic.MirrorSettings;
-import dev.holdfast.model.traffic.Priority;
 import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Route;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -150,8 +148,8 @@ class AccessLogIT {
     @Test
     void logsGatewayErrors() {
         RateLimit limit = new RateLimit(1, Duration.ofHours(1), 1, Optional.empty());
-        gateway.redeclare(TestSettings.withLimits(
-                Limits.NONE, new Route("*", "/api", Map.of(), Priority.NORMAL, Optional.of(limit))));
+        gateway.redeclare(
+                TestSettings.withLimits(Limits.NONE, new Route("*", "/api").withRateLimit(Optional.of(limit))));
         node.setBehavior(TestNode.resetting());
         gateway.get("/");
         assertThat(line()).contains("status:404", "problem:no-route").doesNotContain("cluster");

@@ -75,12 +75,11 @@ class FeatureCombinationsIT {
                             Optional.of(new StickyCookie("shop-node", Optional.empty(), StickyCookie.Scope.NODE)),
                             Optional.empty()));
                 case ROUTE ->
-                    settings.routes(List.of(new Route(
-                            "*",
-                            "/",
-                            Map.of("version", "v1"),
-                            Priority.HIGH,
-                            Optional.of(new RateLimit(1000, Duration.ofSeconds(1), 1000, Optional.empty())))));
+                    settings.routes(List.of(new Route("*", "/")
+                            .withNodes(Map.of("version", "v1"))
+                            .withPriority(Priority.HIGH)
+                            .withRateLimit(
+                                    Optional.of(new RateLimit(1000, Duration.ofSeconds(1), 1000, Optional.empty())))));
                 case FAILING_NODE ->
                     settings.ejection(
                             new Ejection(2, 50, Optional.empty(), Duration.ofMinutes(1), Duration.ofMinutes(5), 50));

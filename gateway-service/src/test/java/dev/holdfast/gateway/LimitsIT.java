@@ -159,8 +159,8 @@ class LimitsIT {
         Limits limits = new Limits(Optional.empty(), Optional.of(4));
         gateway.redeclare(TestSettings.withLimits(
                 limits,
-                new Route("*", "/", Map.of(), Priority.HIGH, Optional.empty()),
-                new Route("*", "/batch", Map.of(), Priority.LOW, Optional.empty())));
+                new Route("*", "/").withPriority(Priority.HIGH),
+                new Route("*", "/batch").withPriority(Priority.LOW)));
         nodes.forEach(this::holdResponses);
         send("/batch", 2);
         assertRejected(gateway.get("/batch"), 503, "cluster-overloaded");
@@ -179,8 +179,8 @@ class LimitsIT {
         RateLimit byKey = new RateLimit(1, Duration.ofMinutes(1), 2, Optional.of(new RateLimit.Client("X-Api-Key")));
         gateway.redeclare(TestSettings.withLimits(
                 Limits.NONE,
-                new Route("*", "/", Map.of(), Priority.NORMAL, Optional.of(byAddress)),
-                new Route("*", "/api", Map.of(), Priority.NORMAL, Optional.of(byKey))));
+                new Route("*", "/").withRateLimit(Optional.of(byAddress)),
+                new Route("*", "/api").withRateLimit(Optional.of(byKey))));
 
         assertThat(send("/", "X-Forwarded-For", "192.0.2.1").statusCode()).isEqualTo(200);
         assertRejected(send("/", "X-Forwarded-For", "192.0.2.1"), 429, "too-many-requests");
@@ -197,7 +197,7 @@ class LimitsIT {
     @Test
     void appliesRateLimitToCachedResponses() {
         RateLimit once = new RateLimit(1, Duration.ofHours(1), 1, Optional.empty());
-        Route route = new Route("*", "/", Map.of(), Priority.NORMAL, Optional.of(once));
+        Route route = new Route("*", "/").withRateLimit(Optional.of(once));
         gateway.redeclare(TestSettings.withCache(TestSettings.withLimits(Limits.NONE, route), CacheSettings.DEFAULT));
         nodes.forEach(node -> node.setBehavior((request, response) ->
                 response.header("Cache-Control", "max-age=60").sendString(Mono.just("the page"))));

@@ -9,7 +9,6 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.MirrorSettings;
-import dev.holdfast.model.traffic.Priority;
 import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Route;
 import java.nio.file.Path;
@@ -89,7 +88,8 @@ class MirrorIT {
         RateLimit three = new RateLimit(3, Duration.ofHours(1), 3, Optional.empty());
         gateway.redeclare(mirrored(TestSettings.fast(), NEXT)
                 .with()
-                .routes(List.of(new Route("*", "/", Map.of("version", "v1"), Priority.NORMAL, Optional.of(three))))
+                .routes(List.of(
+                        new Route("*", "/").withNodes(Map.of("version", "v1")).withRateLimit(Optional.of(three))))
                 .build());
         gateway.setLabels(nodes.getFirst(), Map.of("version", "v1"));
         for (int i = 0; i < 3; i++) {

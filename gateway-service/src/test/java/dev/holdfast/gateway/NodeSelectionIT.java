@@ -7,7 +7,6 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
-import dev.holdfast.model.traffic.Priority;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.StickyCookie;
 import java.net.http.HttpRequest;
@@ -76,8 +75,8 @@ class NodeSelectionIT {
                 TestSettings.with(
                         Balancing.DEFAULT,
                         new Route("*", "/"),
-                        new Route("*", "/new", Map.of("version", "v2"), Priority.NORMAL, Optional.empty()),
-                        new Route("*", "/next", Map.of("version", "v3"), Priority.NORMAL, Optional.empty())),
+                        new Route("*", "/new").withNodes(Map.of("version", "v2")),
+                        new Route("*", "/next").withNodes(Map.of("version", "v3"))),
                 nodes);
         gateway.setLabels(nodes.get(3), Map.of("version", "v2", "rack", "7"));
         for (int i = 0; i < REQUESTS; i++) {

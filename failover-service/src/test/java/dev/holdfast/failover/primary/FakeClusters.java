@@ -171,8 +171,7 @@ final class FakeClusters {
                     switch (declared.spec()) {
                         case PostgresClusterSpec spec ->
                             spec.withFailover(spec.failover().withHooks(hooks));
-                        case WebhookClusterSpec spec ->
-                            spec.withWebhook(spec.webhook().with(hooks));
+                        case WebhookClusterSpec spec -> spec.withWebhook(withHooks(spec.webhook(), hooks));
                         case HttpClusterSpec _ -> throw new IllegalArgumentException(cluster + " cannot have hooks");
                     }));
         });
@@ -379,5 +378,19 @@ final class FakeClusters {
                 throw new IllegalStateException(e);
             }
         }
+    }
+
+    private static WebhookSettings withHooks(WebhookSettings old, List<FailoverHook> hooks) {
+        return new WebhookSettings(
+                old.fence(),
+                old.promote(),
+                old.verify(),
+                old.rejoin(),
+                old.primary(),
+                old.timeout(),
+                old.authorization(),
+                old.timing(),
+                old.flapping(),
+                hooks);
     }
 }

@@ -102,11 +102,6 @@ public final class RoutingTable {
         return cluster == null ? null : new RouteMatch(cluster, found.route(), false);
     }
 
-    /** Returns the best route among those without predicates, or null if there is none. */
-    public @Nullable RouteMatch match(String host, String path) {
-        return match(host, path, (candidates, position) -> false);
-    }
-
     /** Returns null if the cluster does not exist or does not receive HTTP requests. */
     public @Nullable RoutedCluster cluster(ClusterId id) {
         return clusters.get(id) instanceof RoutedCluster routed ? routed : null;

@@ -7,7 +7,6 @@ import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.secret.Secret;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -80,8 +79,9 @@ public final class SnapshotFile {
         this.token = token;
         this.cipher = new SnapshotCipher(token.get());
         this.file = file.toAbsolutePath();
-        this.writer =
-                HoldfastJson.writingSecrets(json, this::encrypt).writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET);
+        this.writer = HoldfastJson.writingSecrets(json, secret -> cipher.encrypt(secret))
+                .writer()
+                .without(StreamWriteFeature.AUTO_CLOSE_TARGET);
     }
 
     /**
@@ -123,10 +123,6 @@ public final class SnapshotFile {
                         + " the control services.");
             }
         }
-    }
-
-    private String encrypt(Secret secret) {
-        return cipher.encrypt(secret);
     }
 
     private RoutingState decrypt(RoutingState stored) {

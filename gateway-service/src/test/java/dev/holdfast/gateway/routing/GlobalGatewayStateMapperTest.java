@@ -86,8 +86,7 @@ class GlobalGatewayStateMapperTest {
     @Test
     void delegatesLabelsAndRateLimitsToRegionalGateways() {
         HttpRouting shop = throughGateways(shopSettings());
-        assertThat(shop.routes())
-                .containsExactly(new Route("shop.example", "/", Map.of(), Priority.HIGH, Optional.empty()));
+        assertThat(shop.routes()).containsExactly(new Route("shop.example", "/").withPriority(Priority.HIGH));
         assertThat(shop.retries())
                 .as("the per-try timeout covers all three regional attempts")
                 .isEqualTo(new Retries(3, Optional.of(Duration.ofSeconds(6)), true, Duration.ofSeconds(30), 20, 3));
@@ -120,8 +119,8 @@ class GlobalGatewayStateMapperTest {
         assertThat(Objects.requireNonNull(table.clusterOf(new NodeId("eu-g1"))).id())
                 .isEqualTo(GATEWAYS);
         assertThat(table.clusterOf(new NodeId("eu-s1"))).isNull();
-        assertThat(table.match("gateways.example", "/")).isNull();
-        assertThat(Objects.requireNonNull(table.match("shop.example", "/a"))
+        assertThat(table.match("gateways.example", "/", (_, _) -> false)).isNull();
+        assertThat(Objects.requireNonNull(table.match("shop.example", "/a", (_, _) -> false))
                         .cluster()
                         .id())
                 .isEqualTo(SHOP);
@@ -199,7 +198,10 @@ class GlobalGatewayStateMapperTest {
         return TestClusters.settings(
                         Balancing.DEFAULT,
                         Ejection.DEFAULT,
-                        new Route("shop.example", "/", Map.of("version", "v2"), Priority.HIGH, Optional.of(limit)))
+                        new Route("shop.example", "/")
+                                .withNodes(Map.of("version", "v2"))
+                                .withPriority(Priority.HIGH)
+                                .withRateLimit(Optional.of(limit)))
                 .with()
                 .retries(new Retries(3, Optional.of(Duration.ofSeconds(2)), true, Duration.ofSeconds(30), 20, 3))
                 .build();

@@ -404,7 +404,7 @@ class RoutingTableTest {
     }
 
     private static @Nullable String match(RoutingTable table, String host, String path) {
-        RouteMatch match = table.match(host, path);
+        RouteMatch match = table.match(host, path, (_, _) -> false);
         return match == null ? null : Objects.toString(match.cluster().id());
     }
 }

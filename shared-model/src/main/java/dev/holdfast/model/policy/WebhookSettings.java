@@ -87,11 +87,6 @@ public record WebhookSettings(
                 FailoverPolicy.FailureDomain.NODE);
     }
 
-    public WebhookSettings with(List<FailoverHook> newHooks) {
-        return new WebhookSettings(
-                fence, promote, verify, rejoin, primary, timeout, authorization, timing, flapping, newHooks);
-    }
-
     @Override
     public Set<String> secretRecipients() {
         return SecretScope.origins(promote, fence.orElse(promote), verify.orElse(promote), rejoin.orElse(promote));

@@ -93,13 +93,8 @@ public record Route(
         allowHttp = requireNonNullElse(allowHttp, false);
     }
 
-    /** Creates a route without predicates, filters or overrides. */
-    public Route(
-            String host,
-            String pathPrefix,
-            Map<String, String> nodes,
-            Priority priority,
-            Optional<RateLimit> rateLimit) {
+    /** Creates a route with defaults for all other fields. */
+    public Route(String host, String pathPrefix) {
         this(
                 Optional.empty(),
                 host,
@@ -107,20 +102,15 @@ public record Route(
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                nodes,
-                priority,
-                rateLimit,
+                Map.of(),
+                Priority.NORMAL,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 false,
                 Optional.empty(),
                 Optional.empty());
-    }
-
-    /** Creates a route with defaults for all other fields. */
-    public Route(String host, String pathPrefix) {
-        this(host, pathPrefix, Map.of(), Priority.NORMAL, Optional.empty());
     }
 
     /** Returns the ID, or else the host followed by the path prefix. */
