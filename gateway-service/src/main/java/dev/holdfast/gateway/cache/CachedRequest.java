@@ -127,6 +127,11 @@ final class CachedRequest {
         FetchKey fetchKey = new FetchKey(key, cache.store().varyValues(key, headers));
         Fetch ownFetch = cache.coalescer().newFetch(fetchKey, startedAt);
         Fetch otherFetch = cache.coalescer().startOrJoin(ownFetch);
+        if (otherFetch == null && usability(cache.store().find(key, headers)) == Usability.FRESH) {
+            // Another fetch completed between the lookup and the registration of this one.
+            ownFetch.complete(true);
+            return respond();
+        }
         return otherFetch == null ? fetch(cached, usability, ownFetch) : awaitFetch(otherFetch, cached, usability);
     }
 
