@@ -72,6 +72,20 @@ class WebSocketIT {
                 .join();
     }
 
+    private RawClient openRaw() {
+        RawClient client = new RawClient(gateway);
+        client.send(RawClient.lines(
+                        "GET / HTTP/1.1",
+                        "Host: h",
+                        "Connection: Upgrade",
+                        "Upgrade: websocket",
+                        "Sec-WebSocket-Version: 13",
+                        "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
+                        ""))
+                .readHead();
+        return client;
+    }
+
     @Test
     void relaysTextAndLargeFramesInBothDirections() {
         MessageCollector messages = new MessageCollector();
@@ -185,16 +199,18 @@ class WebSocketIT {
         assertThat(messages.text.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("v2");
     }
 
+    /** Uses a socket, because the WebSocket client of JDK 25 can lose bytes that immediately follow the handshake. */
     @RepeatedTest(20)
     void deliversAllMessagesAndCloseCode() {
         node.setBehavior((request, response) -> response.sendWebsocket((in, out) -> out.sendString(
                         Flux.range(0, 500).map(number -> "x".repeat(100)))
                 .then()
                 .then(out.sendClose(4401, "expired"))));
-        MessageCollector messages = new MessageCollector();
-        open(messages);
-        assertThat(messages.closed.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo(4401);
-        assertThat(messages.textSoFar).hasSize(500 * 100);
+        String textFrame = "\u0081" + (char) 100 + "x".repeat(100);
+        String closeFrame = "\u0088" + (char) 9 + (char) (4401 >> 8) + (char) (4401 & 0xff) + "expired";
+        try (RawClient client = openRaw()) {
+            assertThat(client.readAll()).isEqualTo(textFrame.repeat(500) + closeFrame);
+        }
         await().pollInterval(Duration.ofMillis(5))
                 .until(() -> gateway.activity().nodeView(id).outstanding() == 0);
     }
@@ -255,16 +271,7 @@ class WebSocketIT {
                 response.sendWebsocket((in, out) -> out.sendByteArray(Flux.range(0, 32 * 1024)
                         .map(number -> new byte[16 * 1024])
                         .doOnNext(part -> sent.addAndGet(part.length)))));
-        try (RawClient client = new RawClient(gateway)) {
-            client.send(RawClient.lines(
-                            "GET / HTTP/1.1",
-                            "Host: h",
-                            "Connection: Upgrade",
-                            "Upgrade: websocket",
-                            "Sec-WebSocket-Version: 13",
-                            "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
-                            ""))
-                    .readHead();
+        try (RawClient _ = openRaw()) {
             AtomicLong seen = new AtomicLong(-1);
             await().pollInterval(Duration.ofMillis(200)).until(() -> seen.getAndSet(sent.get()) == sent.get());
             assertThat(sent.get()).isBetween(1L, 64L * 1024 * 1024);
@@ -320,7 +327,7 @@ class WebSocketIT {
 
         @Override
         public void onError(WebSocket socket, Throwable error) {
-            closed.complete(-1);
+            closed.completeExceptionally(error);
         }
     }
 }
