@@ -15666,7 +15666,7 @@ components:
           additionalProperties:
             type: "string"
           maxProperties: 100
-          description: "Environment variables, which those of the application's region override. `PORT` is set automatically. Values are shown as `***`. Defaults to none."
+          description: "Environment variables, which those of the application's region override. `PORT` is set automatically. Values are shown as `***`, and cannot refer to files. Defaults to none."
         container:
           $ref: "#/components/schemas/Container"
           description: "Container to run in Kubernetes."

@@ -79,6 +79,12 @@ public final class ApplicationValidator {
      */
     public static void check(
             Release release, ApplicationSpec application, Set<RegionId> kubernetes, Violations violations) {
+        // The operate scope deploys releases, and could otherwise have one print any secret file.
+        release.environment()
+                .forEach((name, value) -> value.file()
+                        .ifPresent(_ -> violations.add(
+                                "release.environment[" + name + "]",
+                                "cannot refer to a file; set it in the application's environment")));
         if (release.artifact().isPresent() == release.container().isPresent()) {
             violations.add("release", "must set exactly one of artifact and container");
         } else if (release.artifact().isPresent() && release.command().isEmpty()) {

@@ -3,6 +3,7 @@ package dev.holdfast.region.deployment.api;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
@@ -131,7 +132,7 @@ final class DeploymentService {
                 .findFirst()
                 .or(() -> recent.stream().findFirst())
                 .map(Request::new);
-        return documents.keepSecrets(new Request(declared), stored, violations).release();
+        return SecretFields.keep(new Request(declared), stored, violations::add).release();
     }
 
     /** Exceeds every running release, including those of a deleted application with the same ID. */

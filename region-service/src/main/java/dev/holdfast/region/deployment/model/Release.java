@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param command program and arguments. On hosts, {@code {artifact}}, {@code {port}}, {@code {node}} and
  *     {@code {region}} are substituted. Optional for containers.
  * @param environment environment variables, which those of the application's region override. {@code PORT} is set
- *     automatically. Values are shown as {@code ***}. Defaults to none.
+ *     automatically. Values are shown as {@code ***}, and cannot refer to files. Defaults to none.
  * @param container container to run in Kubernetes
  */
 public record Release(

@@ -157,6 +157,18 @@ class WorkloadApiTest extends ApiTest {
     }
 
     @Test
+    void rejectsFileReferenceInRelease() {
+        declareAll();
+        String reading = DEPLOYMENT.replace(
+                "\"command\"", "\"environment\": {\"KEY\": \"secret-file:backup-key\"}, \"command\"");
+
+        assertThat(post("/api/v1/deployments", reading))
+                .hasStatus(422)
+                .bodyText()
+                .contains("release.environment[KEY]", "cannot refer to a file");
+    }
+
+    @Test
     void keepsMaskedSecretsOfReleaseOnlyForTheSameUrl() {
         declareAll();
         String signed = DEPLOYMENT
