@@ -3,14 +3,14 @@
 kind: Cluster
 id: orders
 spec:
-  postgresql:
-    listeners: {readWrite: 6442, readOnly: 6443}
-    parameters:
-      max_connections: "200"
-    backup:
-      # All nodes need pgBackRest, and must mount this directory. See docs/guides/backups.md for object stores.
-      repository: {directory: /var/lib/holdfast-backups}
-      retention: {window: 28d}
+  type: POSTGRESQL
+  listeners: {readWrite: 6442, readOnly: 6443}
+  parameters:
+    max_connections: "200"
+  backup:
+    # All nodes need pgBackRest, and must mount this directory. See docs/guides/backups.md for object stores.
+    repository: {directory: /var/lib/holdfast-backups}
+    retention: {window: 28d}
   nodes:
     - {id: orders-1, region: local, zone: a, address: "127.0.1.1:15432", agent: "127.0.1.1:15401"}
     - {id: orders-2, region: local, zone: b, address: "127.0.1.2:15432", agent: "127.0.1.2:15401"}
