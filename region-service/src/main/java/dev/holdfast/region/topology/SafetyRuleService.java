@@ -74,10 +74,11 @@ final class SafetyRuleService {
         if (id.equals(SafetyRule.ONE_REGION)) {
             // A client that puts back every rule that it has read also sends this one.
             SafetyRuleView builtIn = readView(change, id);
-            if (builtIn.spec().equals(declared)) {
-                preconditions.require("safety rule " + id, Optional.of(builtIn.version()));
-                return ResourceResponses.createdOrUpdated(Optional.of(builtIn), builtIn, builtIn.version());
+            preconditions.require("safety rule " + id, Optional.of(builtIn.version()));
+            if (!builtIn.spec().equals(declared)) {
+                throw builtInProblem("changed; omit it, or choose another ID");
             }
+            return ResourceResponses.createdOrUpdated(Optional.of(builtIn), builtIn, builtIn.version());
         }
         Optional<SafetyRule> existing = find(change, id);
         preconditions.require("safety rule " + id, existing.map(SafetyRule::version));
@@ -113,7 +114,9 @@ final class SafetyRuleService {
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, SafetyRuleId id) {
-        requireUserDefined(id);
+        if (id.equals(SafetyRule.ONE_REGION)) {
+            throw builtInProblem("deleted");
+        }
         SafetyRule rule = find(change, id).orElseThrow(() -> notFoundProblem(id));
         preconditions.require("safety rule " + id, Optional.of(rule.version()));
         change.record(JournalEntry.of(
@@ -136,9 +139,6 @@ final class SafetyRuleService {
     }
 
     private static void check(StateView view, SafetyRuleId id, SafetyRuleSpec declared, Violations violations) {
-        if (id.equals(SafetyRule.ONE_REGION)) {
-            violations.add("id", id + " is a built-in rule and cannot be changed; choose another ID");
-        }
         violations.checkId(declared.id(), id);
         RoutingControlService.DeclaredIds existing = RoutingControlService.DeclaredIds.of(view);
         Set<RoutingControlId> seen = new HashSet<>();
@@ -162,11 +162,9 @@ final class SafetyRuleService {
         }
     }
 
-    private static void requireUserDefined(SafetyRuleId id) {
-        if (id.equals(SafetyRule.ONE_REGION)) {
-            throw ProblemException.ofField(
-                    ProblemCode.VALIDATION_FAILED, "id", id + " is a built-in rule and cannot be deleted");
-        }
+    private static ProblemException builtInProblem(String action) {
+        return ProblemException.ofField(
+                ProblemCode.VALIDATION_FAILED, "id", SafetyRule.ONE_REGION + " is built in and cannot be " + action);
     }
 
     private static Optional<SafetyRule> find(StateView view, SafetyRuleId id) {

@@ -276,6 +276,20 @@ class RoutingControlsApiTest extends ApiTest {
     }
 
     @Test
+    void rejectsConditionalChangeOfBuiltInRuleAsInvalid() {
+        String path = "/api/v1/safety-rules/one-region";
+
+        MvcTestResult rejected = expectProblem(
+                put(path, "{\"controls\": [\"eu\"], \"atLeast\": 1}").header("If-Match", etag(get(path))),
+                422,
+                "validation-failed",
+                "id");
+
+        assertThat(body(rejected)).contains("one-region is built in and cannot be changed");
+        expectProblem(delete(path), 422, "validation-failed", "id");
+    }
+
+    @Test
     void rejectsUnknownControlAndNamesField() {
         expectProblem(put(CONTROLS + "/mars", OFF), 404, "region-not-found", null);
         expectProblem(put(CONTROLS + "/eu/none", OFF), 404, "cluster-not-found", null);
