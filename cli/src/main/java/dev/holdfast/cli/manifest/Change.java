@@ -91,7 +91,6 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
 
     /** Returns a line for each part of the spec that the manifest removes. */
     List<String> removals() {
-
         return before.map(live -> Removals.between(live.path("spec"), after.path("spec")))
                 .orElse(List.of());
     }

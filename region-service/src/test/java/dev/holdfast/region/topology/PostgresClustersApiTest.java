@@ -239,6 +239,7 @@ class PostgresClustersApiTest extends ApiTest {
             {"type": "POSTGRESQL", "routes": []} | unknown-field     | routes    | applies only to type HTTP, WEBHOOK
             {"listeners": {}}                    | unknown-field     | listeners | applies only to type POSTGRESQL
             {"webhook": {}}                      | unknown-field     | webhook   | applies only to type WEBHOOK
+            {"typ": "POSTGRESQL"}                | unknown-field     | typ       | synchronization, tls, type
             {"type": "POSTGRES"}                 | invalid-value     | type      | must be one of HTTP, POSTGRESQL, WEBHOOK
             {"type": "WEBHOOK"}                  | validation-failed | webhook   | must not be null
             """)

@@ -87,10 +87,11 @@ public final class DocumentProblems {
                     fieldPath(e),
                     "applies only to type " + otherTypes + "; change the type, or remove this field");
         }
-        Collection<Object> fields = e.getKnownPropertyIds();
-        String known = fields == null || fields.isEmpty()
-                ? "no fields are allowed here"
-                : "allowed fields: " + join(fields.stream().map(String::valueOf).sorted());
+        JsonTypeInfo typeInfo = AnnotationUtils.findAnnotation(e.getReferringClass(), JsonTypeInfo.class);
+        Stream<?> declared = Stream.ofNullable(e.getKnownPropertyIds()).flatMap(Collection::stream);
+        Stream<?> fields = Stream.concat(declared, Stream.ofNullable(typeInfo).map(JsonTypeInfo::property));
+        String names = join(fields.map(String::valueOf).distinct().sorted());
+        String known = names.isEmpty() ? "no fields are allowed here" : "allowed fields: " + names;
         return ProblemException.ofField(ProblemCode.UNKNOWN_FIELD, fieldPath(e), "is not a known field; " + known);
     }
 
