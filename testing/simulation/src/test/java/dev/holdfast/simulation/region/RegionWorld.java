@@ -368,9 +368,9 @@ final class RegionWorld {
         require(
                 done.isEmpty() || servedReleases.contains(deployment.number()),
                 "the release has never served traffic, but its rollout completed in " + done);
-        decision.create()
-                .forEach((id, counts) -> counts.forEach((release, count) -> IntStream.range(0, count)
-                        .forEach(_ -> createInstance(Objects.requireNonNull(regions.get(id)), release))));
+        // Sorted, because the order of an immutable map differs between JVMs, and it determines the instance IDs.
+        regions.forEach((id, region) -> new TreeMap<>(decision.create().getOrDefault(id, Map.of()))
+                .forEach((release, count) -> IntStream.range(0, count).forEach(_ -> createInstance(region, release))));
     }
 
     private boolean hasAllTraffic(RegionId region) {
