@@ -88,7 +88,7 @@ class QuickstartLifecycleIT {
         shell(lines.get(3));
         await("the description shows that the node is unhealthy")
                 .atMost(Duration.ofSeconds(20))
-                .until(() -> shell(setup + lines.get(4)).matches("(?s).*\nhealth: +UNHEALTHY\n.*"));
+                .until(() -> shell(setup + lines.get(4)).matches("(?s).*\n +health: +UNHEALTHY\n.*"));
         shell(lines.get(5));
         await("the node is back in rotation")
                 .atMost(Duration.ofSeconds(30))
