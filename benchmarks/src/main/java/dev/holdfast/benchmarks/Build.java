@@ -74,6 +74,13 @@ public record Build(Path home, List<String> scopes, Map<String, String> formerNa
         return formerNames.getOrDefault(current, current);
     }
 
+    /** Returns the declaration of a PostgreSQL cluster. Before ADR 62, its settings were nested and it had no type. */
+    public Map<String, Object> postgresCluster(Object failover, List<Object> nodes) {
+        return Files.exists(home.resolve("docs/adr/0062-cluster-types.md"))
+                ? Map.of("type", "POSTGRESQL", "failover", failover, "nodes", nodes)
+                : Map.of("postgresql", Map.of("failover", failover), "nodes", nodes);
+    }
+
     private static void run(Path directory, String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -135,9 +135,7 @@ final class Fleet implements AutoCloseable {
             clusters.add(nodes);
             // One cluster fails over more often than flap protection allows by default.
             Object failover = Map.of("flapping", Map.of("limit", 1000));
-            put(
-                    "/api/v1/clusters/" + id(number),
-                    Map.of("type", "POSTGRESQL", "failover", failover, "nodes", declarations));
+            put("/api/v1/clusters/" + id(number), build.postgresCluster(failover, declarations));
             if (number >= MAX_BOOTSTRAPPING) {
                 awaitSteady(number - MAX_BOOTSTRAPPING);
             }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -256,13 +257,13 @@ final class GatewayBenchmark extends Benchmark {
                         PATH, regions.size() > 1 ? "LOCAL" : "WEIGHTED", nodesJson));
         await("all nodes receive traffic")
                 .atMost(START_TIMEOUT)
-                .until(() -> quickstart
-                        .control()
-                        .get("/api/v1/clusters/bench")
-                        .requiredAt("/status/nodes")
-                        .valueStream()
-                        .allMatch(
-                                node -> node.requiredAt("/status/takesTraffic").asBoolean()));
+                .until(
+                        () -> quickstart
+                                .control()
+                                .get("/api/v1/clusters/bench")
+                                // The baseline has this field at another depth.
+                                .findValuesAsString("takesTraffic"),
+                        values -> Set.copyOf(values).equals(Set.of("true")));
     }
 
     private Measurement measure(LoadTarget target, int seconds) throws IOException, InterruptedException {
