@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.activity;
 
+import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.balancing.NodeLoad;
 import dev.holdfast.gateway.balancing.PeakEwmaLatency;
@@ -9,6 +10,7 @@ import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class NodeStats implements NodeLoad {
     private final LongAdder responses = new LongAdder();
     private final LongAdder errors = new LongAdder();
     private final LongAdder totalLatencyNanos = new LongAdder();
+    private final AtomicLongArray latencyBuckets = new AtomicLongArray(LatencyHistogram.BUCKETS);
     private volatile long lastResponseAt;
     private volatile boolean hasResponded;
     private volatile @Nullable ObservedFailure lastFailure;
@@ -75,6 +78,8 @@ public final class NodeStats implements NodeLoad {
         totalLatencyNanos.add(nanos);
         if (error) {
             errors.increment();
+        } else {
+            latencyBuckets.incrementAndGet(LatencyHistogram.bucketOf(nanos));
         }
     }
 
@@ -88,6 +93,10 @@ public final class NodeStats implements NodeLoad {
 
     Duration totalLatency() {
         return Duration.ofNanos(totalLatencyNanos.sum());
+    }
+
+    LatencyHistogram latencyHistogram() {
+        return LatencyHistogram.of(latencyBuckets::get);
     }
 
     /** Records that the node responded to a request at the monotonic time {@code now}. */

@@ -2,6 +2,7 @@ package dev.holdfast.gateway.activity;
 
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
+import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.ejection.OutlierDetector;
@@ -139,7 +140,8 @@ public final class NodeStatsRegistry implements NodeActivity {
                 now.outstanding() + now.connections(),
                 stats.stream().mapToLong(NodeStats::responses).sum(),
                 stats.stream().mapToLong(NodeStats::errors).sum(),
-                stats.stream().map(NodeStats::totalLatency).reduce(Duration.ZERO, Duration::plus));
+                stats.stream().map(NodeStats::totalLatency).reduce(Duration.ZERO, Duration::plus),
+                stats.stream().map(NodeStats::latencyHistogram).reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.holdfast.region.deployment;
 
+import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -111,7 +112,7 @@ final class CanaryMetrics {
     private static void addDelta(Sum sum, NodeTrafficView now, @Nullable NodeTrafficView before) {
         // A counter that has decreased indicates a gateway restart.
         NodeTrafficView base = before == null || before.responses() > now.responses()
-                ? new NodeTrafficView(now.node(), false, 0, 0, 0, Duration.ZERO)
+                ? new NodeTrafficView(now.node(), false, 0, 0, 0, Duration.ZERO, LatencyHistogram.EMPTY)
                 : before;
         sum.responses += now.responses() - base.responses();
         sum.errors += now.errors() - base.errors();

@@ -2,6 +2,7 @@ package dev.holdfast.region.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.id.ClusterId;
@@ -85,7 +86,13 @@ class CanaryMetricsTest {
                         gateway -> Map.of(
                                 NODE,
                                 new NodeTrafficView(
-                                        NODE, true, 0, gateway.getValue(), 0, Duration.ofMillis(gateway.getValue())))));
+                                        NODE,
+                                        true,
+                                        0,
+                                        gateway.getValue(),
+                                        0,
+                                        Duration.ofMillis(gateway.getValue()),
+                                        LatencyHistogram.EMPTY))));
         return metrics.statsSinceStepStart(deploymentAtStep(step), List.of(node), traffic)
                 .getOrDefault(NORTH, Map.of());
     }

@@ -7,6 +7,7 @@ import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.deployment.HostId;
@@ -105,7 +106,13 @@ class WorkloadReconcilerTest {
             }
             return store.<List<Node>>read(view -> view.nodesOf(cluster)).stream()
                     .map(node -> new NodeTrafficView(
-                            node.id(), node.adminState() == AdminState.ENABLED, inFlight, 0, 0, Duration.ZERO))
+                            node.id(),
+                            node.adminState() == AdminState.ENABLED,
+                            inFlight,
+                            0,
+                            0,
+                            Duration.ZERO,
+                            LatencyHistogram.EMPTY))
                     .toList();
         };
     }

@@ -13,6 +13,13 @@ import java.time.Duration;
  * @param responses cumulative number of completed attempts, including those without a response
  * @param errors cumulative number of attempts with a 5xx status or no response
  * @param totalLatency cumulative response time of all attempts
+ * @param latency cumulative distribution of the response times of the attempts that were not errors
  */
 public record NodeTrafficView(
-        NodeId node, boolean takesTraffic, int inFlight, long responses, long errors, Duration totalLatency) {}
+        NodeId node,
+        boolean takesTraffic,
+        int inFlight,
+        long responses,
+        long errors,
+        Duration totalLatency,
+        LatencyHistogram latency) {}
