@@ -42,6 +42,7 @@ final class SupervisedInstance {
     private Optional<Future<Path>> download = Optional.empty();
     private Optional<InstanceProcesses> processes;
     private int starts;
+    private int restarts;
     private int failures;
     private long backoffUntil;
     private InstanceReport report;
@@ -58,6 +59,8 @@ final class SupervisedInstance {
         this.terminationRequestedAt = directory.terminationRequestedAt();
         this.processes = running.map(start -> new InstanceProcesses(start.processes(), Optional.empty(), now));
         this.starts = last.map(StartRecord::number).orElse(0);
+        // The last process has exited unexpectedly unless it is still running or was asked to stop.
+        this.restarts = running.isPresent() || terminationRequestedAt.isPresent() ? Math.max(0, starts - 1) : starts;
         this.backoffUntil = now;
         this.report = new InstanceReport(
                 directory.id(),
@@ -65,7 +68,7 @@ final class SupervisedInstance {
                         .map(_ -> State.TERMINATING)
                         .orElse(running.isPresent() ? State.RUNNING : State.FETCHING),
                 terminationRequestedAt.or(() -> running.map(StartRecord::at)).orElseGet(context.clock()::instant),
-                restartCount(),
+                restarts,
                 Optional.empty());
     }
 
@@ -220,6 +223,7 @@ final class SupervisedInstance {
             failures = processes.get().hasRunFor(BACKOFF_RESET_AFTER, now) ? 0 : failures;
             String exit = describeExit(processes.get());
             processes = Optional.empty();
+            restarts++;
             backOff(State.RESTARTING, exit);
         } else {
             String reason = download.map(this::describeFailure).orElse("");
@@ -261,10 +265,6 @@ final class SupervisedInstance {
     private void transitionTo(State state, Optional<String> detail) {
         Instant since =
                 report.state() == state ? report.since() : context.clock().instant();
-        report = new InstanceReport(directory.id(), state, since, restartCount(), detail);
-    }
-
-    private int restartCount() {
-        return Math.max(0, starts - 1);
+        report = new InstanceReport(directory.id(), state, since, restarts, detail);
     }
 }

@@ -200,19 +200,21 @@ class InstanceManagerIT {
 
         InstanceReport first = await(State.RESTARTING);
         assertThat(first.detail()).contains("process exited with status 3; last output: trouble");
+        assertThat(first.restarts()).isEqualTo(1);
         agent.reconcile();
         assertThat(report()).isEqualTo(first);
 
         advanceClock(Duration.ofSeconds(1));
-        assertThat(await(report -> report.state() == State.RESTARTING && report.restarts() == 1)
+        assertThat(await(report -> report.state() == State.RESTARTING && report.restarts() == 2)
                         .detail())
                 .isEqualTo(first.detail());
 
         advanceClock(Duration.ofSeconds(1));
         agent.reconcile();
-        assertThat(report().restarts()).isEqualTo(1);
+        assertThat(report().state()).isEqualTo(State.RESTARTING);
+        assertThat(report().restarts()).isEqualTo(2);
         advanceClock(Duration.ofSeconds(1));
-        await(report -> report.restarts() == 2);
+        await(report -> report.restarts() == 3);
     }
 
     @Test
@@ -220,7 +222,7 @@ class InstanceManagerIT {
         agent.run(ID, spec("echo $$\n[ -e twice ] && exec sleep 1000\n[ -e once ] && touch twice\ntouch once\n"));
         await(State.RESTARTING);
         advanceClock(Duration.ofSeconds(1));
-        await(report -> report.state() == State.RESTARTING && report.restarts() == 1);
+        await(report -> report.state() == State.RESTARTING && report.restarts() == 2);
         advanceClock(Duration.ofSeconds(2));
         ProcessHandle steady = process(2);
 
@@ -399,7 +401,7 @@ class InstanceManagerIT {
         }
 
         advanceClock(Duration.ofSeconds(1));
-        await(State.RUNNING);
+        assertThat(await(State.RUNNING).restarts()).isZero();
     }
 
     @Test

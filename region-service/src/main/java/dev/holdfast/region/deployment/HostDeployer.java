@@ -9,11 +9,13 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.CallHeaders;
 import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +61,9 @@ final class HostDeployer {
 
         private volatile long lastResponseNanos;
         private volatile Set<NodeId> stopped = Set.of();
+        /** Empty while the agent does not respond. */
+        private volatile Map<NodeId, InstanceReport> reports = Map.of();
+
         private volatile Map<NodeId, CpuSample> cpu = Map.of();
         private volatile boolean inFlight;
         private volatile String error = "";
@@ -106,6 +111,7 @@ final class HostDeployer {
             host.lastResponseNanos = nanoClock.getAsLong();
             logOnChange(desired.host(), host, "");
         } catch (RestClientException e) {
+            host.reports = Map.of();
             logOnChange(desired.host(), host, CallFailures.describe(e));
         } finally {
             host.inFlight = false;
@@ -116,6 +122,7 @@ final class HostDeployer {
     private Set<NodeId> reconcileHost(DesiredInstances desired, HostState host, HostApi agent) {
         Map<NodeId, InstanceReport> reports = new HashMap<>();
         agent.instances().forEach(report -> reports.put(report.id(), report));
+        host.reports = Map.copyOf(reports);
         host.cpu = cpuUsage(reports.values(), host.cpu);
         Set<NodeId> stopped = new HashSet<>();
         desired.run().forEach((id, command) -> {
@@ -191,5 +198,16 @@ final class HostDeployer {
     /** Returns the instances that have stopped permanently. */
     Set<NodeId> stoppedInstances() {
         return hosts.values().stream().flatMap(host -> host.stopped.stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns how often the process of each instance has exited unexpectedly. Omits hosts that do not respond. */
+    Map<NodeId, Integer> restarts(Collection<Instance> instances) {
+        Map<NodeId, Integer> restarts = new HashMap<>();
+        for (Instance instance : instances) {
+            Optional.ofNullable(hosts.get(instance.host()))
+                    .map(host -> host.reports.get(instance.node()))
+                    .ifPresent(report -> restarts.put(instance.node(), report.restarts()));
+        }
+        return restarts;
     }
 }

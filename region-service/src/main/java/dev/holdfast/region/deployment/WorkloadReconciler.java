@@ -233,6 +233,8 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
                 .filter(instance -> instance.state() == Instance.State.DRAINING)
                 .map(Instance::node)
                 .collect(Collectors.toSet());
+        Map<NodeId, Integer> restarts = new HashMap<>(hosts.restarts(snapshot.instances()));
+        restarts.putAll(kubernetes.restarts(snapshot.cluster()));
         return new ObservedWorkload(
                 hosts.lostHosts(),
                 gateways.drainedNodes(snapshot.cluster(), draining),
@@ -242,7 +244,8 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
                         .map(deployed -> canaryMetrics.statsSinceStepStart(
                                 deployed.newest(), snapshot.nodes(), gateways.trafficByGateway(snapshot.cluster())))
                         .orElse(Map.of()),
-                kubernetes.observedPods(snapshot.cluster()));
+                kubernetes.observedPods(snapshot.cluster()),
+                restarts);
     }
 
     /** Decides again within the transaction, because the state can have changed since it was read. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The status of an instance on its host.
  *
  * @param since when the instance entered the state, on the host's clock
- * @param restarts how many times the process has exited and been restarted
+ * @param restarts how many times the process has exited unexpectedly, including an exit whose restart is still pending
  * @param cpu the CPU time used since the processes started; empty while none is running
  * @param detail a human-readable reason why the instance is not running, if any
  */

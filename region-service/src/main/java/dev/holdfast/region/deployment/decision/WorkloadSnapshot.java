@@ -117,6 +117,8 @@ public record WorkloadSnapshot(
      * @param stoppedInstances instances that their host reports as permanently stopped
      * @param releaseStats request statistics by region and release since the current step started
      * @param pods the Kubernetes state by region and release; omits regions whose API is unreachable
+     * @param restarts how many times the process of each instance and pod has exited unexpectedly, counted at the exit;
+     *     omits those whose host or Kubernetes API is not reporting
      */
     public record ObservedWorkload(
             Set<HostId> lostHosts,
@@ -124,10 +126,11 @@ public record WorkloadSnapshot(
             Set<NodeId> unroutedNodes,
             Set<NodeId> stoppedInstances,
             Map<RegionId, Map<Long, ReleaseStats>> releaseStats,
-            Map<RegionId, Map<Long, ObservedPods>> pods) {
+            Map<RegionId, Map<Long, ObservedPods>> pods,
+            Map<NodeId, Integer> restarts) {
 
         public static final ObservedWorkload EMPTY =
-                new ObservedWorkload(Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of());
+                new ObservedWorkload(Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of(), Map.of());
 
         public ObservedWorkload {
             lostHosts = Set.copyOf(lostHosts);
@@ -136,6 +139,7 @@ public record WorkloadSnapshot(
             stoppedInstances = Set.copyOf(stoppedInstances);
             releaseStats = Map.copyOf(releaseStats);
             pods = Map.copyOf(pods);
+            restarts = Map.copyOf(restarts);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.region.deployment.decision.ObservedPods;
 import dev.holdfast.region.deployment.model.PodSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -51,6 +52,9 @@ public final class KubernetesDeployer implements AutoCloseable {
     /** Older observations are ignored, because another replica can have made changes since. */
     private static final Duration MAX_OBSERVATION_AGE = Duration.ofSeconds(10);
 
+    /** Pods are far more numerous than Deployments, so they are not listed in every pass. */
+    private static final Duration POD_LIST_INTERVAL = Duration.ofSeconds(3);
+
     private final Map<RegionId, Target> targets;
     private final Executor executor;
     private final SecretFiles secrets;
@@ -68,6 +72,13 @@ public final class KubernetesDeployer implements AutoCloseable {
     /** The pod state observed in one pass. */
     private record Observation(Map<ReleaseKey, ObservedPods> pods, long observedAtNanos) {}
 
+    /** The pods of all applications in a region; none if the request failed. */
+    private record PodListing(List<PodState> pods, long listedAtNanos) {
+        boolean isNewerThan(Duration age, long now) {
+            return now - listedAtNanos < age.toNanos();
+        }
+    }
+
     /** The Kubernetes cluster of a region. */
     private static final class Target {
 
@@ -75,6 +86,7 @@ public final class KubernetesDeployer implements AutoCloseable {
         private final AtomicBoolean busy = new AtomicBoolean();
         private final Map<String, String> errors = new ConcurrentHashMap<>();
         private volatile Observation observation = new Observation(Map.of(), 0);
+        private volatile Optional<PodListing> listing = Optional.empty();
 
         Target(KubernetesClient client) {
             this.client = client;
@@ -128,6 +140,7 @@ public final class KubernetesDeployer implements AutoCloseable {
                 executor.execute(() -> {
                     try {
                         reconcile(region, target, inRegion, holdsLease);
+                        listPods(region, target);
                     } finally {
                         target.busy.set(false);
                     }
@@ -166,6 +179,42 @@ public final class KubernetesDeployer implements AutoCloseable {
             }
         });
         return observed;
+    }
+
+    /** Returns how often the container of each pod has exited unexpectedly. Omits regions whose API does not respond. */
+    public Map<NodeId, Integer> restarts(ClusterId application) {
+        long now = nanoClock.getAsLong();
+        return targets.values().stream()
+                .flatMap(target -> target.listing.stream())
+                .filter(listing -> listing.isNewerThan(MAX_OBSERVATION_AGE, now))
+                .flatMap(listing -> listing.pods().stream())
+                .filter(pod -> pod.application().equals(application.value()))
+                .collect(Collectors.toMap(PodState::node, PodState::restarts, Math::max));
+    }
+
+    private void listPods(RegionId region, Target target) {
+        long now = nanoClock.getAsLong();
+        if (target.listing
+                .filter(last -> last.isNewerThan(POD_LIST_INTERVAL, now))
+                .isPresent()) {
+            return;
+        }
+        String subject = "pods in region " + region;
+        try {
+            // Resource version 0 is served from the API server's cache instead of etcd.
+            List<Pod> pods = target.client
+                    .pods()
+                    .inNamespace(target.namespace())
+                    .withLabel(KubernetesLabels.APPLICATION)
+                    .list(new ListOptionsBuilder().withResourceVersion("0").build())
+                    .getItems();
+            target.listing =
+                    Optional.of(new PodListing(pods.stream().map(PodState::of).toList(), nanoClock.getAsLong()));
+            target.logOnChange(subject, "");
+        } catch (KubernetesClientException e) {
+            target.listing = Optional.of(new PodListing(List.of(), nanoClock.getAsLong()));
+            target.logOnChange(subject, "request failed: " + e.getMessage());
+        }
     }
 
     private void reconcile(RegionId region, Target target, List<DesiredPods> desired, BooleanSupplier holdsLease) {

@@ -46,6 +46,8 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
     /** Digest of all objects, written after the last one is applied. A mismatch causes them to be applied again. */
     static final String DIGEST_ANNOTATION = "holdfast.dev/digest";
 
+    static final String CONTAINER_NAME = "application";
+
     /** The maximum that Kubernetes accepts. */
     private static final int MAX_STABILIZATION_WINDOW_SECONDS = 3600;
 
@@ -103,7 +105,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         private Deployment buildDeployment() {
             long drain = spec.cluster().drainTimeout().toSeconds();
             ContainerBuilder application = new ContainerBuilder()
-                    .withName("application")
+                    .withName(CONTAINER_NAME)
                     .withImage(container.image())
                     .withCommand(spec.release().command())
                     .withEnv(environment())

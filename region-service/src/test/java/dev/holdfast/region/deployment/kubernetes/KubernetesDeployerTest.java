@@ -3,6 +3,7 @@ package dev.holdfast.region.deployment.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.HttpClusterSpec;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 @EnableKubernetesMockClient(crud = true, https = false)
@@ -89,6 +91,53 @@ class KubernetesDeployerTest {
                         .getSeconds())
                 .isEqualTo(drain);
         assertThat(pod.getTerminationGracePeriodSeconds()).isEqualTo(drain + 5);
+    }
+
+    @Test
+    void countsContainerExitsBeforeTheKubeletRestartsThem() {
+        createPod("pulling", "Pending", """
+        {"name": "application", "restartCount": 0, "state": {"waiting": {}}}""");
+        createPod("exited", "Running", """
+        {"name": "application", "restartCount": 0, "state": {"terminated": {}}}""");
+        createPod("restarted", "Running", """
+        {"name": "application", "restartCount": 1, "state": {"running": {}}, "lastState": {"terminated": {}}}""");
+        createPod("backing-off", "Running", """
+        {"name": "application", "restartCount": 1, "state": {"waiting": {}}, "lastState": {"terminated": {}}}""");
+        createPod("sidecar", "Running", """
+        {"name": "proxy", "restartCount": 5}, {"name": "application", "restartCount": 0}""");
+        createPod("evicted", "Failed", "");
+        PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
+        AtomicLong nanos = new AtomicLong();
+        try (KubernetesDeployer deployer =
+                new KubernetesDeployer(Map.of(EU, client), Runnable::run, nanos::get, SecretFiles.NONE)) {
+            deployer.submit(List.of(new DesiredPods(pods, Optional.empty())), () -> true);
+
+            assertThat(deployer.restarts(SHOP))
+                    .isEqualTo(Map.of(
+                            new NodeId("pulling"),
+                            0,
+                            new NodeId("exited"),
+                            1,
+                            new NodeId("restarted"),
+                            1,
+                            new NodeId("backing-off"),
+                            2,
+                            new NodeId("sidecar"),
+                            0,
+                            new NodeId("evicted"),
+                            1));
+            assertThat(deployer.restarts(new ClusterId("other"))).isEmpty();
+
+            nanos.set(Duration.ofMinutes(1).toNanos());
+            assertThat(deployer.restarts(SHOP)).isEmpty();
+        }
+    }
+
+    private void createPod(String name, String phase, String containers) {
+        client.resource("""
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "%s", "labels": {"%s": "shop"}},
+         "status": {"phase": "%s", "containerStatuses": [%s]}}""".formatted(name, KubernetesLabels.APPLICATION, phase, containers))
+                .create();
     }
 
     private static DesiredPods.Spec spec() {
