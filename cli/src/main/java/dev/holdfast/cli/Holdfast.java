@@ -21,6 +21,8 @@ import dev.holdfast.cli.action.VerifyCommand;
 import dev.holdfast.cli.action.WaitCommand;
 import dev.holdfast.cli.alert.AcknowledgeCommand;
 import dev.holdfast.cli.alert.SilenceCommand;
+import dev.holdfast.cli.deployment.DeployCommand;
+import dev.holdfast.cli.deployment.RolloutCommand;
 import dev.holdfast.cli.event.EventsCommand;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
@@ -110,6 +112,10 @@ public final class Holdfast {
                 .filter(command -> words.contains(nameOf(command)))
                 .toList();
         (named.isEmpty() ? commands : named).forEach(root::addSubcommand);
+        CommandLine rollout = root.getSubcommands().get(RolloutCommand.NAME);
+        if (rollout != null) {
+            RolloutCommand.subcommands(holdfast.session).forEach(rollout::addSubcommand);
+        }
         root.addSubcommand(new CompletionCommand(root, terminal));
         return root.registerConverter(Duration.class, Converters::parseDuration)
                 .registerConverter(Instant.class, Converters::parseTime)
@@ -142,6 +148,8 @@ public final class Holdfast {
                 new FailoverCommand(session),
                 new PauseCommand(session),
                 new ResumeCommand(session),
+                new DeployCommand(session),
+                new RolloutCommand(),
                 new DrainCommand(session),
                 new EnableCommand(session),
                 new RestartCommand(session),

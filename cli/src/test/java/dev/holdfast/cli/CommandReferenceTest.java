@@ -97,20 +97,25 @@ class CommandReferenceTest {
         }
         CommandLine root = commandLine();
         page.append("\n## Options of every command\n").append(arguments(root.getCommandSpec()));
-        root.getSubcommands().forEach((name, command) -> {
+        appendSubcommands(root, page);
+        return page.toString();
+    }
+
+    private static void appendSubcommands(CommandLine parent, StringBuilder page) {
+        parent.getSubcommands().values().forEach(command -> {
             CommandSpec spec = command.getCommandSpec();
             String parameters = spec.positionalParameters().stream()
                     .map(parameter ->
                             parameter.required() ? " " + parameter.paramLabel() : " [" + parameter.paramLabel() + "]")
                     .collect(Collectors.joining());
-            page.append("\n## `holdfast %s%s`\n\n%s\n"
+            page.append("\n## `%s%s`\n\n%s\n"
                             .formatted(
-                                    name,
+                                    spec.qualifiedName(),
                                     parameters,
                                     escape(String.join(" ", spec.usageMessage().description()))))
                     .append(arguments(spec));
+            appendSubcommands(command, page);
         });
-        return page.toString();
     }
 
     private static String arguments(CommandSpec command) {

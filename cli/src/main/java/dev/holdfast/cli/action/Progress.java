@@ -14,9 +14,9 @@ import tools.jackson.databind.JsonNode;
  * @param lines the current state of each step; a line is printed when it first appears
  * @param summary the result, or the current state of unfinished work
  */
-record Progress(State state, List<String> lines, String summary) {
+public record Progress(State state, List<String> lines, String summary) {
 
-    enum State {
+    public enum State {
         RUNNING,
         SUCCEEDED,
         FAILED
@@ -205,7 +205,7 @@ record Progress(State state, List<String> lines, String summary) {
                 + "\n          holdfast discard " + operationId;
     }
 
-    private static String withDetail(String heading, String detail) {
+    static String withDetail(String heading, String detail) {
         return detail.isEmpty() ? heading : heading + ": " + detail;
     }
 }

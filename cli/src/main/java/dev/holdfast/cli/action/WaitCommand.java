@@ -15,7 +15,7 @@ public final class WaitCommand implements Runnable {
             index = "0",
             paramLabel = "KIND",
             completionCandidates = ResourceKind.Names.class,
-            description = "operation, restore, failover, evacuation or drill.")
+            description = "operation, restore, failover, evacuation, drill or deployment.")
     private ResourceKind kind = ResourceKind.OPERATION;
 
     @Parameters(index = "1", paramLabel = "ID", description = "ID of the work.")

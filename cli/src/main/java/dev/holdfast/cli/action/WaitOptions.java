@@ -11,14 +11,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
 /** Waits for work, for at most the time that the user allows. */
-final class WaitOptions {
+public final class WaitOptions {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** CI systems cancel a job that prints nothing for several minutes. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
     @Option(
             names = "--timeout",
@@ -32,10 +36,11 @@ final class WaitOptions {
      *
      * @throws CommandException if the work failed, or the timeout expired
      */
-    void await(Session session, Work work, OutputOptions output) {
+    public void await(Session session, Work work, OutputOptions output) {
         Environment environment = session.environment();
         long start = environment.nanoClock().getAsLong();
         List<String> shown = List.of();
+        Duration printedAt = Duration.ZERO;
         while (true) {
             Optional<Observation> observation = Optional.empty();
             List<String> lines;
@@ -56,11 +61,14 @@ final class WaitOptions {
                         .toList();
             }
             Duration elapsed = Duration.ofNanos(environment.nanoClock().getAsLong() - start);
-            for (String line : lines) {
-                if (!shown.contains(line)) {
-                    session.terminal()
-                            .note(String.format(Locale.ROOT, "%7.1fs  %s", elapsed.toMillis() / 1000.0, line));
-                }
+            List<String> changed =
+                    lines.stream().filter(Predicate.not(shown::contains)).toList();
+            if (changed.isEmpty() && elapsed.minus(printedAt).compareTo(MAX_SILENCE) >= 0) {
+                changed = List.of("still waiting");
+            }
+            for (String line : changed) {
+                session.terminal().note(String.format(Locale.ROOT, "%7.1fs  %s", elapsed.toMillis() / 1000.0, line));
+                printedAt = elapsed;
             }
             shown = lines;
             if (observation.isPresent() && observation.get().progress().state() != Progress.State.RUNNING) {

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.MissingNode;
  * @param poll reads the work's resource
  * @param interpret derives the progress from that resource
  */
-record Work(String command, Supplier<JsonNode> poll, Function<JsonNode, Progress> interpret) {
+public record Work(String command, Supplier<JsonNode> poll, Function<JsonNode, Progress> interpret) {
 
     /** More than the number of failovers that can start between two polls. */
     private static final int RECENT_FAILOVERS = 10;
@@ -28,12 +28,13 @@ record Work(String command, Supplier<JsonNode> poll, Function<JsonNode, Progress
      *
      * @throws CommandException if resources of this kind are not work
      */
-    static Work of(ApiClient api, ResourceKind kind, String id) {
+    public static Work of(ApiClient api, ResourceKind kind, String id) {
         Function<JsonNode, Progress> interpret = switch (kind) {
             case OPERATION -> Progress::ofOperation;
             case RESTORE -> Progress::ofRestore;
             case FAILOVER -> Progress::ofFailover;
             case EVACUATION -> Progress::ofEvacuation;
+            case DEPLOYMENT -> DeploymentProgress::of;
             case DRILL ->
                 report -> Progress.ofDrill(
                         report,
@@ -42,7 +43,8 @@ record Work(String command, Supplier<JsonNode> poll, Function<JsonNode, Progress
                                 : api.get(ResourceKind.OPERATION.path(id)));
             default ->
                 throw CommandException.usage(
-                        "KIND must be operation, restore, failover, evacuation or drill (got " + kind.singular() + ")");
+                        "KIND must be operation, restore, failover, evacuation, drill or deployment (got "
+                                + kind.singular() + ")");
         };
         return new Work("holdfast wait " + kind.singular() + " " + id, () -> api.get(kind.path(id)), interpret);
     }
@@ -60,6 +62,14 @@ record Work(String command, Supplier<JsonNode> poll, Function<JsonNode, Progress
                 "holdfast get evacuation " + evacuation,
                 () -> api.get(ResourceKind.EVACUATION.path(evacuation)),
                 Progress::ofFailback);
+    }
+
+    /** Returns the rollback of a deployment that has been aborted. */
+    public static Work ofRollback(ApiClient api, String deployment) {
+        return new Work(
+                "holdfast describe deployment " + deployment,
+                () -> api.get(ResourceKind.DEPLOYMENT.path(deployment)),
+                DeploymentProgress::ofRollback);
     }
 
     /**

@@ -9,8 +9,8 @@ public enum ExitCode {
     NOT_FOUND(4, "The resource does not exist."),
     DENIED(5, "The token is unknown or lacks the required scope."),
     UNAVAILABLE(6, "The API is unreachable or failed. A change may or may not have been applied."),
-    FAILED(7, "The awaited work failed or was canceled, or a drill missed an objective."),
-    TIMEOUT(8, "`--timeout` expired. The work continues."),
+    FAILED(7, "The awaited work failed, or was canceled or superseded, or a drill missed an objective."),
+    TIMEOUT(8, "`--timeout` expired, or `rollout status --no-wait` found no result yet. The work continues."),
     INTERNAL(70, "The command could not be built or started, or it has a defect.");
 
     private final int value;

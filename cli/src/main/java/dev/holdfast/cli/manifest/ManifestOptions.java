@@ -41,10 +41,7 @@ final class ManifestOptions {
             try {
                 documents.addAll(read(path, standardInput));
             } catch (IOException e) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        "cannot read " + path + (e instanceof NoSuchFileException ? ": no such file" : ": " + e),
-                        e);
+                throw unreadable(path, e);
             }
         }
         if (documents.isEmpty()) {
@@ -56,6 +53,13 @@ final class ManifestOptions {
                 .toList();
         rejectDuplicates(manifests);
         return manifests;
+    }
+
+    static CommandException unreadable(Path path, IOException cause) {
+        return new CommandException(
+                ExitCode.USAGE,
+                "cannot read " + path + (cause instanceof NoSuchFileException ? ": no such file" : ": " + cause),
+                cause);
     }
 
     private static void rejectDuplicates(List<Manifest> manifests) {

@@ -6,6 +6,7 @@ import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.resource.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,9 +48,19 @@ final class ManifestParser {
      * @throws CommandException if the file is malformed
      */
     static List<List<Manifest>> parse(String source, String text) {
+        return parse(source, text, ManifestParser::toManifests);
+    }
+
+    /**
+     * Converts each document in a file.
+     *
+     * @param convert receives a document, and its file and line
+     * @throws CommandException if the file is malformed
+     */
+    static <T> List<T> parse(String source, String text, BiFunction<JsonNode, String, T> convert) {
         try (JsonParser parser = YAML.createParser(text)) {
             rejectAliases(source, text);
-            List<List<Manifest>> documents = new ArrayList<>();
+            List<T> documents = new ArrayList<>();
             while (parser.nextToken() != null) {
                 String location = source + ":" + parser.currentTokenLocation().getLineNr();
                 JsonNode document = YAML.readTree(parser);
@@ -57,7 +68,7 @@ final class ManifestParser {
                 boolean empty = document.isNull()
                         || (document.isString() && document.asString().isEmpty());
                 if (!empty) {
-                    documents.add(toManifests(document, location));
+                    documents.add(convert.apply(document, location));
                 }
             }
             return documents;
