@@ -28,19 +28,33 @@ export function deploymentActions({ id, state, endedAt }) {
           "pause",
         ),
     state === "RUNNING" &&
-      action("Promote", "promote", "Regions skip the rest of the current step and any pending approval."),
+      action("Promote", "promote", "Regions end their current hold, approval, bake or wait for analysis."),
+    state === "RUNNING" &&
+      action(
+        "Promote fully",
+        "promote?full=true",
+        "Regions skip every remaining hold, approval, bake and wait for analysis. The release can still fail.",
+      ),
     action("Abort", "abort", "Every region rolls back to its previous release."),
   ];
 }
 
-export function redeploy({ id, application, release }) {
+export function redeploy(deployment) {
+  return deployEarlierRelease(deployment, "Deploy again", "redeploy", "the application's current environment");
+}
+
+export function revert(deployment) {
+  return deployEarlierRelease(deployment, "Revert to this", "revertTo", `the environment of ${deployment.id}`);
+}
+
+function deployEarlierRelease({ id, application, release }, text, field, environment) {
   return {
-    label: "Deploy again",
+    label: text,
     subject: id,
     path: "/deployments",
-    body: () => ({ application, redeploy: id }),
-    description: `Version ${release.version} is deployed to all regions of ${application}, with the application's
-      rollout plan.`,
+    body: () => ({ application, [field]: id }),
+    description: `Version ${release.version} is deployed to all regions of ${application}, with ${environment}. The
+      deployment follows the application's rollout plan, and supersedes an unfinished one.`,
     preview: (deployment) =>
       `${deployment.id} would start. Strategy: ${label(deployment.rollout.strategy.type).toLowerCase()}.`,
   };

@@ -132,10 +132,10 @@ function evacuationEntry(evacuation) {
 function deploymentEntry(deployment) {
   const regions = Object.entries(deployment.regions)
     .sort()
-    .map(
-      ([region, { phase, share }]) =>
-        `${region} ${label(phase).toLowerCase()}${phase === "DEPLOYING" && share > 0 ? ` (${share}%)` : ""}`,
-    );
+    .map(([region, { phase, share, waitingFor }]) => {
+      const activity = waitingFor ? `waiting for ${label(waitingFor)}` : label(phase);
+      return `${region} ${activity.toLowerCase()}${phase === "DEPLOYING" && share > 0 ? ` (${share}%)` : ""}`;
+    });
   return html`
     ${link("deployments", deployment.application, `${deployment.id} deploys version ${deployment.release.version}`)}
     ${stateBadge(deployment.state)}${note(regions.join(", "))}${note(deployment.outcome)}

@@ -8,8 +8,18 @@ const PAGE_SIZE = 50;
 
 /** The tones of the API's state constants. Other states are neutral. */
 const TONES = {
-  success: ["STEADY", "READY", "COMPLETED", "SUCCEEDED", "DONE", "MET", "VERIFIED", "SAME", "RESOLVED"],
-  info: ["RUNNING", "DEPLOYING", "FENCING", "PROMOTING", "REPOINTING", "VERIFYING", "RECOVERING", "CANCELLING"],
+  success: ["STEADY", "READY", "COMPLETED", "SUCCEEDED", "DONE", "MET", "VERIFIED", "SAME", "RESOLVED", "PASSED"],
+  info: [
+    "RUNNING",
+    "DEPLOYING",
+    "BAKING",
+    "FENCING",
+    "PROMOTING",
+    "REPOINTING",
+    "VERIFYING",
+    "RECOVERING",
+    "CANCELLING",
+  ],
   warning: [
     "SUSPECTED",
     "AT_RISK",

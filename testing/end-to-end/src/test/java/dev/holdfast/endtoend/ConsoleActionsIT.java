@@ -1,5 +1,6 @@
 package dev.holdfast.endtoend;
 
+import java.util.function.IntFunction;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -232,6 +233,36 @@ class ConsoleActionsIT {
             tab.perform(label, "shop-4", Map.of());
             assertThat(writes("/deployments/shop-4/" + verb)).hasSize(1);
         });
+    }
+
+    @Test
+    @Tag("system")
+    void promotesDeploymentFully() {
+        String target = "/deployments/shop-4/promote?full=true";
+        control.respondToWrite(target + "&dryRun=true", 200, "{}");
+        control.respondToWrite(target, 202, "{}");
+        tab.open("deployments");
+
+        tab.perform("Promote fully", "shop-4", Map.of());
+
+        assertThat(writes(target)).hasSize(1);
+    }
+
+    @Test
+    @Tag("system")
+    void revertsToEarlierDeployment() {
+        IntFunction<String> succeeded = number -> """
+                {"id": "shop-%d", "application": "shop", "release": {"version": "1"}, "state": "SUCCEEDED",
+                 "rollout": {"strategy": {"type": "ROLLING"}}, "regions": {}, "startedBy": "ann",
+                 "startedAt": "2026-01-01T10:00:00Z", "endedAt": "2026-01-01T10:10:00Z"}""".formatted(number);
+        control.respond("/deployments", 200, "{\"items\": [" + succeeded.apply(4) + ", " + succeeded.apply(3) + "]}");
+        control.accept("/deployments", succeeded.apply(5));
+        tab.open("deployments/shop");
+
+        tab.perform("Revert to this", "shop-3", Map.of());
+
+        assertThat(tab.button("Revert to this, shop-4")).isHidden();
+        assertThat(writes("/deployments").getFirst().body()).isEqualTo("{\"application\":\"shop\",\"revertTo\":\"shop-3\"}");
     }
 
     private List<RecordedRequest> writes(String target) {

@@ -110,6 +110,29 @@ class ConsolePagesIT {
 
     @Test
     @Tag("system")
+    void comparesReleasesAndShowsWhatAWaitingOneLacks() throws IOException {
+        tab.open("deployments");
+        assertThat(tab.row("Errors").getByRole(AriaRole.CELL)).hasText(new String[] {"0.5% (9)", "0.8% (3)"});
+        assertThat(tab.row("95th percentile").getByRole(AriaRole.CELL)).hasText(new String[] {"48 ms", "64 ms"});
+
+        control.respond("/deployments", 200, """
+                {"items": [{"id": "shop-4", "application": "shop", "release": {"version": "1.4"}, "state": "RUNNING",
+                  "rollout": {"bakeTime": "300s", "strategy": {"type": "ROLLING", "steps": []}},
+                  "startedBy": "ann", "startedAt": "2026-01-01T10:00:00Z",
+                  "regions": {
+                    "eu": {"phase": "BAKING", "share": 100, "ready": 2, "since": "2026-01-01T10:01:00Z",
+                      "waitingFor": "ANALYSIS", "waitingSince": "2026-01-01T10:06:00Z",
+                      "analysis": {"result": "INCONCLUSIVE", "message": "it has served 0 of 20 requests",
+                        "evaluatedAt": "2026-01-01T10:06:00Z", "current": {"requests": 0, "errors": 0, "restarts": 0}}},
+                    "us": {"phase": "WAITING", "share": 0, "ready": 0, "since": "2026-01-01T10:00:00Z",
+                      "catchingUp": true}}}]}""");
+        tab.assertPageShows("for analysis: it has served 0 of 20 requests");
+        assertThat(tab.row("Errors").getByRole(AriaRole.CELL)).hasText(new String[] {"–", "–"});
+        assertThat(tab.row("us")).containsText("Gets no traffic until");
+    }
+
+    @Test
+    @Tag("system")
     void showsLagAndReadinessButNeverOutdatedReadiness() {
         tab.open("clusters/orders");
         assertThat(tab.row("pg-3")).containsText("2 MiB");
