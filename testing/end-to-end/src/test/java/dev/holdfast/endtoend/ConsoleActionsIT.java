@@ -1,6 +1,5 @@
 package dev.holdfast.endtoend;
 
-import java.util.function.IntFunction;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import com.microsoft.playwright.options.AriaRole;
 import dev.holdfast.endtoend.FakeControlPort.RecordedRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -262,7 +262,8 @@ class ConsoleActionsIT {
         tab.perform("Revert to this", "shop-3", Map.of());
 
         assertThat(tab.button("Revert to this, shop-4")).isHidden();
-        assertThat(writes("/deployments").getFirst().body()).isEqualTo("{\"application\":\"shop\",\"revertTo\":\"shop-3\"}");
+        assertThat(writes("/deployments").getFirst().body())
+                .isEqualTo("{\"application\":\"shop\",\"revertTo\":\"shop-3\"}");
     }
 
     private List<RecordedRequest> writes(String target) {

@@ -142,6 +142,32 @@ class DeploymentIT {
     }
 
     @Test
+    void commandLineDeploysUndoesAndReportsFailure() throws Exception {
+        HoldfastCommand holdfast = new HoldfastCommand(quickstart);
+        control.put(SHOP, """
+        {"regions": {"local": {"nodes": 2}},
+         "rollout": {"bakeTime": "0s", "strategy": {"analysis": {"requireTraffic": false, "warmUp": "0s"}}}}""");
+        holdfast.run("deploy shop -f -", "{\"release\": " + hosts.release("1.0", 200) + "}", 0);
+        assertThat(holdfast.run("deploy shop --version 1.1")).contains("(version 1.1) SUCCEEDED");
+        assertThat(holdfast.run("rollout undo shop")).contains("(version 1.0) SUCCEEDED");
+
+        try (OpenLoopLoad load =
+                OpenLoopLoad.start(quickstart.gateway() + "/shop").runFor(Duration.ofSeconds(1))) {
+            String bad = "{\"release\": " + hosts.release("2.0", 500) + "}";
+            assertThat(holdfast.run("deploy shop -f - --strategy canary", bad, 7)
+                            .err())
+                    .contains("analysis FAILED");
+            load.stop();
+        }
+        assertThat(holdfast.run("rollout undo shop")).contains("already rolled back");
+        await("the failure raises an alert")
+                .atMost(TIMEOUT)
+                .until(() -> !control.get("/api/v1/alerts?rule=DEPLOYMENT_FAILED")
+                        .path("items")
+                        .isEmpty());
+    }
+
+    @Test
     void releaseThatFailsInPreviewReceivesNoUserTraffic() throws Exception {
         deployments.awaitState(deploy(hosts.release("1.0", 200), "{}"), "SUCCEEDED");
         try (OpenLoopLoad load =
