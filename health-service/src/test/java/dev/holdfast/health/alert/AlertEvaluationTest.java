@@ -26,6 +26,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.store.ReplicaReports;
+import dev.holdfast.platform.store.ReplicaReports.Report;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -272,6 +273,24 @@ class AlertEvaluationTest {
         world.run(600);
 
         assertThat(world.firing()).extracting(Alert::summary).containsExactly("not seen again");
+    }
+
+    @Test
+    void deploymentAlertsOutlastRegionServiceButNotTheApplication() {
+        List<Signal> signals = Stream.of(AlertType.DEPLOYMENT_FAILED, AlertType.DEPLOYMENT_STALLED)
+                .map(rule -> Signal.of(rule, Signal.labelsOf(new ClusterId("shop")), Optional.of("shop-2")))
+                .toList();
+        world.publish("region", new Report("region-service", signals, List.of()));
+        world.run(10);
+        assertThat(world.firing()).hasSize(2);
+
+        world.reports.remove("region");
+        world.run(600);
+        assertThat(world.firingRules()).contains(AlertType.DEPLOYMENT_FAILED, AlertType.DEPLOYMENT_STALLED);
+
+        world.publish("region", new Report("region-service", List.of(), List.of()));
+        world.run(200);
+        assertThat(world.firing()).isEmpty();
     }
 
     @Test

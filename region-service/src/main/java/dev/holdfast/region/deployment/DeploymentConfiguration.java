@@ -82,17 +82,15 @@ class DeploymentConfiguration {
     }
 
     @Bean
-    Controller<?> workloadController(
+    WorkloadReconciler workloadReconciler(
             ReconcilerRuntime runtime,
-            ClusterStateReplica replica,
             HostDeployer hosts,
             KubernetesDeployer kubernetes,
             NodeTrafficPoller gateways,
             RegionTrafficPoller traffic,
-            WriteExecutor writes,
             DeploymentSettings settings) {
         SecureRandom random = new SecureRandom();
-        WorkloadReconciler reconciler = new WorkloadReconciler(
+        return new WorkloadReconciler(
                 runtime,
                 hosts,
                 kubernetes,
@@ -100,6 +98,10 @@ class DeploymentConfiguration {
                 traffic::trafficRates,
                 () -> randomSuffix(random),
                 settings.interval());
+    }
+
+    @Bean
+    Controller<?> workloadController(WorkloadReconciler reconciler, ClusterStateReplica replica, WriteExecutor writes) {
         replica.onChange(_ -> reconciler.onStoreChanged());
         reconciler.controller().refreshKeysOnChange(replica);
         // Do not wait for the state replica after a local write, because the client might be waiting for a rollback.

@@ -1,5 +1,6 @@
 package dev.holdfast.region.deployment;
 
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.reconciler.Controller;
@@ -7,6 +8,7 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.region.deployment.WorkloadInventory.Workload;
 import dev.holdfast.region.deployment.decision.WorkloadDecider;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * state is in the store, and each decision is one transaction. A replica that takes over polls hosts and gateways
  * again. The controller has one worker, so keys share the inventory without locking.
  */
-final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
+final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, SignalSource {
 
     private static final Logger log = LoggerFactory.getLogger(WorkloadReconciler.class);
 
@@ -55,6 +58,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     private final Duration interval;
     private final Controller<Key> controller;
     private final Map<ClusterId, ApplicationState> applications = new HashMap<>();
+    private final Map<ClusterId, List<Signal>> signals = new ConcurrentHashMap<>();
 
     /** Counts the changes of the store. Nothing is read while the count stays the same. */
     private final AtomicLong changes = new AtomicLong();
@@ -142,9 +146,17 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     }
 
     @Override
+    public List<Signal> signals() {
+        return signals.values().stream().flatMap(List::stream).toList();
+    }
+
+    @Override
     public void release(Key key) {
         switch (key) {
-            case ApplicationKey(ClusterId id) -> applications.remove(id);
+            case ApplicationKey(ClusterId id) -> {
+                applications.remove(id);
+                signals.remove(id);
+            }
             case InventoryKey _ -> {
                 // Observations would be stale by the time this replica needs them again.
                 loaded = null;
@@ -206,6 +218,11 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
             throw new IllegalStateException("cannot load application " + id, failure);
         }
         Workload workload = inventory.workloads().get(id);
+        Optional.ofNullable(workload)
+                .flatMap(found -> found.snapshot().deployedApplication())
+                .ifPresentOrElse(
+                        deployed -> signals.put(id, DeploymentSignals.of(deployed.newest(), context.now())),
+                        () -> signals.remove(id));
         if (workload == null) {
             return;
         }

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.health.HealthStatus;
@@ -48,6 +50,7 @@ import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,6 +194,85 @@ class WorkloadReconcilerTest {
                             Optional.empty(),
                             Revision.NONE));
         });
+    }
+
+    @Test
+    void signalsFailureUntilTheNextDeployment() {
+        deploy(1);
+        runTicks(1);
+        assertThat(reconciler.signals()).hasSize(2).allMatch(signal -> signal.value() == 0);
+
+        failLatestDeployment(DeploymentState.ROLLING_BACK);
+        runTicks(1);
+        assertThat(breachedSignals())
+                .containsExactly(new Signal(
+                        AlertType.DEPLOYMENT_FAILED,
+                        Signal.labelsOf(SHOP),
+                        1,
+                        "Deployment shop-1 of version 1.1: rollout in region north failed: errors."));
+
+        deploy(2);
+        runTicks(1);
+        assertThat(reconciler.signals()).hasSize(2).allMatch(signal -> signal.value() == 0);
+
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            change.delete(RegionResources.APPLICATION, SHOP);
+            return true;
+        });
+        runTicks(1);
+        assertThat(reconciler.signals()).isEmpty();
+    }
+
+    @Test
+    void signalsFailureForADayAfterTheDeploymentHasEnded() {
+        deploy(1);
+        failLatestDeployment(DeploymentState.FAILED);
+
+        clock.advance(Duration.ofHours(23));
+        runTicks(1);
+        assertThat(breachedSignals()).extracting(Signal::rule).containsExactly(AlertType.DEPLOYMENT_FAILED);
+
+        clock.advance(Duration.ofHours(1));
+        runTicks(1);
+        assertThat(reconciler.signals()).hasSize(2).allMatch(signal -> signal.value() == 0);
+    }
+
+    @Test
+    void signalsStallAfterTheProgressDeadline() {
+        deploy(1);
+        Deployment halted = failLatestDeployment(DeploymentState.HALTED);
+        Instant deadline = clock.instant().plus(halted.plan().progressDeadline());
+
+        assertThat(DeploymentSignals.of(halted, deadline.minusSeconds(1))
+                        .getLast()
+                        .value())
+                .isZero();
+        assertThat(DeploymentSignals.of(halted, deadline).getLast())
+                .isEqualTo(new Signal(
+                        AlertType.DEPLOYMENT_STALLED,
+                        Signal.labelsOf(SHOP),
+                        1,
+                        "Deployment shop-1 of version 1.1 has been halted for 600 s."));
+    }
+
+    private Deployment failLatestDeployment(DeploymentState state) {
+        return store.change(change -> {
+            change.record(entry(EventType.DEPLOYMENT_CHANGED));
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    Workloads.latestDeployment(change, SHOP)
+                            .orElseThrow()
+                            .mapRollouts(rollout -> rollout.transitionTo(Rollout.Phase.ROLLED_BACK, change.now())
+                                    .addFailure("errors"))
+                            .transitionTo(state, Optional.empty(), change.now()));
+        });
+    }
+
+    private List<Signal> breachedSignals() {
+        return reconciler.signals().stream()
+                .filter(signal -> signal.value() > 0)
+                .toList();
     }
 
     private void runTicks(int ticks) {

@@ -82,6 +82,13 @@ public enum AlertType {
             0,
             "drill-objective-missed",
             "The last drill of a DR plan in any mode failed, or missed its RTO or RPO."),
+    DEPLOYMENT_FAILED(
+            Severity.WARNING, 0, "deployment-failed", "The latest deployment of an application failed in a region."),
+    DEPLOYMENT_STALLED(
+            Severity.WARNING,
+            0,
+            "deployment-stalled",
+            "A deployment has been halted, or has waited for analysis or instances, for its progress deadline."),
     CONTROL_PLANE_DEGRADED(
             Severity.CRITICAL,
             90,
@@ -155,7 +162,9 @@ public enum AlertType {
                     REPLICATION_SLOT_LOST,
                     BACKUP_STALE,
                     BACKUP_FAILING,
-                    VERIFICATION_FAILED -> List.of(List.of(Signal.CLUSTER));
+                    VERIFICATION_FAILED,
+                    DEPLOYMENT_FAILED,
+                    DEPLOYMENT_STALLED -> List.of(List.of(Signal.CLUSTER));
             case NO_OBSERVER_QUORUM -> List.of(List.of());
             case CERTIFICATE_EXPIRING, DISK_SPACE_LOW -> List.of(node, List.of(Signal.COMPONENT));
             case DRILL_OBJECTIVE_MISSED -> List.of(List.of(Signal.PLAN));

@@ -34,7 +34,8 @@ public final class ConditionAssessor {
 
     private static final String STORE = "store";
 
-    private static final List<String> SERVICES = List.of(FAILOVER_SERVICE, "region-service");
+    private static final String REGION_SERVICE = "region-service";
+    private static final List<String> SERVICES = List.of(FAILOVER_SERVICE, REGION_SERVICE);
 
     /** A region with a larger share of down nodes is partly down: it may still be failing, or not have recovered yet. */
     private static final int PARTIAL_PERCENT = 10;
@@ -114,6 +115,8 @@ public final class ConditionAssessor {
                                 .isPresent());
             // The signal of a plan comes from the store, and ends only with the plan.
             case DRILL_OBJECTIVE_MISSED -> MissingSignal.withdrawnIf(reporterIsLive);
+            case DEPLOYMENT_FAILED, DEPLOYMENT_STALLED ->
+                MissingSignal.withdrawnIf(liveServices.contains(REGION_SERVICE));
             default -> MissingSignal.UNKNOWN;
         };
     }

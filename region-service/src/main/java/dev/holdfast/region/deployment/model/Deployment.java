@@ -5,9 +5,11 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -52,5 +54,23 @@ public record Deployment(
         Map<RegionId, Rollout> changed = new HashMap<>(regions);
         changed.replaceAll((_, rollout) -> change.apply(rollout));
         return withRegions(changed);
+    }
+
+    /** Returns why the first of the failed regions failed, in the order of their IDs; empty if none has failed. */
+    public Optional<String> failure() {
+        return new TreeMap<>(regions)
+                .entrySet().stream()
+                        .flatMap(region -> region.getValue().failure().stream()
+                                .map(reason -> "rollout in region " + region.getKey() + " failed: " + reason))
+                        .findFirst();
+    }
+
+    /** Returns since when the deployment has been halted; empty if it is not. */
+    public Optional<Instant> stalledSince() {
+        return regions.values().stream()
+                .filter(rollout ->
+                        state == DeploymentState.HALTED && rollout.failure().isPresent())
+                .map(Rollout::since)
+                .min(Comparator.naturalOrder());
     }
 }
