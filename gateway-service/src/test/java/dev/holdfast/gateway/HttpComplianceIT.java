@@ -7,6 +7,7 @@ import dev.holdfast.model.id.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -534,7 +535,7 @@ class HttpComplianceIT {
                 "Content-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
                 "Content-Length: 2\r\nContent-Length: 4\r\n\r\nsome",
                 "Content-Length: +2\r\n\r\nok",
-                "Content-Length: 2\r\nX: a\nSet-Cookie: b\r\n\r\nok",
+                "Content-Length: 2\nContent-Length: 4\n\nsome",
                 "Content-Length: 2\r\nX: a\rSet-Cookie: b\r\n\r\nok"
             })
     void returns502ForAmbiguousResponse(String response) {
@@ -551,5 +552,63 @@ class HttpComplianceIT {
                 .containsOnlyOnce("content-length")
                 .contains("content-length: 2\r\n")
                 .endsWith("\r\n\r\nok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HTTP/1.1 200 OK\nX: a\nContent-Length: 3\n\no\nk",
+                "HTTP/1.1 200 OK\r\nX: a\nContent-Length: 3\r\n\no\nk",
+                "HTTP/1.1 100 Continue\n\nHTTP/1.1 200 OK\nX: a\nContent-Length: 3\n\no\nk",
+                "HTTP/1.1 200 OK\nX: a\nTransfer-Encoding: chunked\n\n3\r\no\nk\r\n0\r\n\r\n"
+            })
+    void acceptsBareLineFeedsInResponseHead(String response) {
+        node.respondWith(response);
+
+        for (int request = 0; request < 2; request++) {
+            assertThat(exchange(NEXT)).contains("HTTP/1.1 200 OK\r\n", "\r\nX: a\r\n", "\r\no\nk");
+        }
+    }
+
+    @Test
+    void acceptsBareLineFeedsOnTheNewConnectionOfARetry() {
+        exchange(NEXT);
+        AtomicBoolean first = new AtomicBoolean(true);
+        node.respondWith(request -> new RawNode.Response(first.getAndSet(false) ? "" : "HTTP/1.0 200 OK\n\nok", true));
+
+        assertThat(exchange(NEXT)).startsWith("HTTP/1.1 200 ").contains("ok");
+    }
+
+    @Test
+    void acceptsBareLineFeedsInUpgradeResponse() {
+        node.respondWith("HTTP/1.1 101 Switching Protocols\nConnection: upgrade\nUpgrade: websocket\n"
+                + "Sec-WebSocket-Accept: a\n\nfirst\nbytes");
+
+        try (RawClient client = new RawClient(gateway)) {
+            client.send(get("Host: h\r\nConnection: upgrade\r\nUpgrade: websocket\r\n"));
+
+            assertThat(client.readHead()).startsWith("HTTP/1.1 101 ");
+            assertThat(client.readUntil("bytes")).isEqualTo("first\nbytes");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2\nok\r\n0\r\n\r\n",
+                "2\r\nok\n0\r\n\r\n",
+                "2\r\nok\r\n0\n\r\n",
+                "2\r\nok\r\n0\r\n\n",
+                "2\r\nok\r\n0\r\nX: a\n\r\n"
+            })
+    void abortsResponseWithBareLineFeedInChunkFraming(String body) {
+        node.respondWith("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + body);
+
+        assertThat(exchange(NEXT))
+                .satisfiesAnyOf(
+                        response -> assertThat(response).startsWith("HTTP/1.1 502 "),
+                        response -> assertThat(response)
+                                .doesNotContain("\r\n0\r\n")
+                                .doesNotContainIgnoringCase("content-length"));
     }
 }

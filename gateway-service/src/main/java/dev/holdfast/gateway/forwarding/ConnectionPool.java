@@ -3,8 +3,8 @@ package dev.holdfast.gateway.forwarding;
 import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.transport.AddressWatcher;
+import dev.holdfast.gateway.workaround.NodeConnectionCodec;
 import dev.holdfast.gateway.workaround.PoolEviction;
-import dev.holdfast.gateway.workaround.PooledConnectionCodec;
 import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.ChannelOption;
 import io.netty.resolver.AddressResolverGroup;
@@ -63,7 +63,7 @@ public final class ConnectionPool implements SmartLifecycle {
     public ConnectionPool(GatewaySettings settings, AddressResolverGroup<?> resolvers) {
         this.resolvers = resolvers;
         this.initializer = (observer, channel, node) -> {
-            PooledConnectionCodec.install(channel.pipeline(), settings.limits());
+            NodeConnectionCodec.install(channel.pipeline(), settings.limits());
             AddressWatcher.watch(channel, node, resolvers);
         };
         Duration maxIdle = settings.upstream().maxIdle();
@@ -98,7 +98,9 @@ public final class ConnectionPool implements SmartLifecycle {
 
     /** Returns a client that opens a connection for each request. */
     HttpClient unpooledClient() {
-        return newClient(ConnectionProvider.newConnection());
+        return newClient(ConnectionProvider.newConnection())
+                .doOnChannelInit((observer, channel, node) ->
+                        NodeConnectionCodec.install(channel.pipeline(), settings.limits()));
     }
 
     /** Returns a client that keeps its connections in the given pool. */

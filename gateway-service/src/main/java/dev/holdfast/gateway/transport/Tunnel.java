@@ -10,7 +10,6 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -29,6 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.netty.NettyPipeline;
 
 /**
  * Relays bytes between a client and a node after a 101 response (RFC 9110, section 7.8).
@@ -49,7 +49,7 @@ public final class Tunnel {
     public Tunnel(ChannelHandlerContext responseHandler) {
         ChannelPipeline pipeline = responseHandler.pipeline();
         // Writing from the codec's context bypasses its encoder. Its decoder passes bytes through after a 101.
-        node = new Side(pipeline.context(HttpClientCodec.class));
+        node = new Side(pipeline.context(NettyPipeline.HttpCodec));
         pipeline.addAfter(responseHandler.name(), null, node);
     }
 

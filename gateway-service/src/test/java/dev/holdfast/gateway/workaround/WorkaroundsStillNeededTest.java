@@ -125,7 +125,7 @@ class WorkaroundsStillNeededTest {
         connection.writeInbound(Unpooled.copiedBuffer("surplus", US_ASCII));
 
         assertThat(connection.isOpen() && connection.inboundMessages().isEmpty())
-                .as("remove PooledConnectionCodec")
+                .as("remove NodeConnectionCodec")
                 .isTrue();
         connection.finishAndReleaseAll();
     }

@@ -20,8 +20,9 @@ final class HttpProbe implements ProtocolProbe {
     /** Bounds the time to detect a node that responds on existing connections but accepts no new ones. */
     private static final Duration MAX_CONNECTION_AGE = Duration.ofSeconds(20);
 
+    /** Accepts a bare LF in the response head (RFC 9112, section 2.2), as gateways do. */
     private static final HttpDecoderConfig DECODER_CONFIG =
-            new HttpDecoderConfig().setMaxHeaderSize(NettyProber.HEADER_LIMIT);
+            new HttpDecoderConfig().setMaxHeaderSize(NettyProber.HEADER_LIMIT).setStrictLineParsing(false);
 
     private final SocketConnector connector;
     private final IdleConnections pool;

@@ -24,6 +24,7 @@ import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 import reactor.netty.resources.LoopResources;
 import reactor.netty.tcp.TcpClient;
+import reactor.netty.tcp.TcpServer;
 
 class HttpProbeTest {
 
@@ -58,6 +59,34 @@ class HttpProbeTest {
         } finally {
             old.disposeNow();
             moved.disposeNow();
+            loops.dispose();
+        }
+    }
+
+    @Test
+    void acceptsBareLineFeedsInResponseHead() {
+        LoopResources loops = LoopResources.create("test-probes", 1, true);
+        HttpProbe http =
+                new HttpProbe(new SocketConnector(loops, ClientBundles.NONE), IdleConnections.withSystemLimit());
+        DisposableServer node = TcpServer.create()
+                .host("127.0.0.1")
+                .handle((in, out) ->
+                        out.sendString(in.receive().map(request -> "HTTP/1.1 200 OK\nContent-Length: 2\n\nok")))
+                .bindNow();
+        CheckTarget target = new CheckTarget(
+                new NodeId("app-1"),
+                new ClusterId("app"),
+                new Endpoint("127.0.0.1", node.port()),
+                HealthCheck.DEFAULT,
+                NodeTls.DEFAULT);
+        try {
+            ProbeOutput output = http.execute(target, new ConnectionState(false))
+                    .blockOptional()
+                    .orElseThrow();
+
+            assertThat(output.outcome().isSuccess()).as(output.detail()).isTrue();
+        } finally {
+            node.disposeNow();
             loops.dispose();
         }
     }
