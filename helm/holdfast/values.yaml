@@ -169,7 +169,8 @@ gateway:
   service: {type: ClusterIP, port: 80, annotations: {}}
   # With `tlsSecret`, a Secret of type kubernetes.io/tls, that Service also serves HTTPS. Its HTTP port then redirects
   # to HTTPS, except for routes that set allowHttp. A renewed certificate is used without a restart.
-  https: {tlsSecret: "", port: 443}
+  # A certificate in `additionalTlsSecrets` is used for the host names that it covers, including wildcards.
+  https: {tlsSecret: "", additionalTlsSecrets: [], port: 443}
   # The API, Swagger UI and the console. Keep it private.
   controlService: {type: ClusterIP, port: 9000, annotations: {}}
   # The listeners of all PostgreSQL clusters. `extraPorts` adds those of clusters that you declare through the API.

@@ -84,15 +84,37 @@ holdfast:
 holdfast:
   gateway:
     data-port: 8443
-    tls: {bundle: https, redirect-port: 8080}
-spring.ssl.bundle.pem.https:
+    tls:
+      bundle: https
+      redirect-port: 8080
+      {{- with .values.https.additionalTlsSecrets }}
+      server-name-bundles:
+        {{- range $index, $_ := . }}
+        - bundle: https-{{ $index }}
+        {{- end }}
+      {{- end }}
+{{- range $bundle, $_ := include "holdfast.service.httpsSecrets" . | fromYaml }}
+spring.ssl.bundle.pem.{{ $bundle }}:
   reload-on-update: true
-  keystore: {certificate: "file:/etc/holdfast/https/tls.crt", private-key: "file:/etc/holdfast/https/tls.key"}
+  keystore:
+    certificate: file:/etc/holdfast/{{ $bundle }}/tls.crt
+    private-key: file:/etc/holdfast/{{ $bundle }}/tls.key
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* The Secret of each SSL bundle of the data port. */}}
+{{- define "holdfast.service.httpsSecrets" -}}
+{{- if dig "https" "tlsSecret" "" .values }}
+https: {{ quote .values.https.tlsSecret }}
+{{- range $index, $secret := .values.https.additionalTlsSecrets }}
+https-{{ $index }}: {{ quote $secret }}
+{{- end }}
 {{- end }}
 {{- end }}
 
 {{- define "holdfast.service.pod" -}}
-{{- $httpsSecret := dig "https" "tlsSecret" "" .values }}
+{{- $httpsSecrets := include "holdfast.service.httpsSecrets" . | fromYaml }}
 {{- $values := .root.Values }}
 {{- $auth := include "holdfast.authSecret" .root }}
 {{- $delay := .values | dig "shutdownDelaySeconds" 3 | int }}
@@ -108,7 +130,7 @@ container:
     {{- if eq .component "gateway" }}
     - {name: traffic, containerPort: 8080}
     {{- end }}
-    {{- if $httpsSecret }}
+    {{- if $httpsSecrets }}
     - {name: traffic-https, containerPort: 8443}
     {{- end }}
   {{- include "holdfast.probes" (list .root "/actuator/health/readiness") | nindent 2 }}
@@ -167,8 +189,8 @@ container:
     - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAMESPACE, value: {{ quote $.root.Release.Namespace }}}
     {{- end }}
   volumeMounts:
-    {{- if $httpsSecret }}
-    - {name: holdfast-https, mountPath: /etc/holdfast/https, readOnly: true}
+    {{- range $bundle, $_ := $httpsSecrets }}
+    - {name: holdfast-{{ $bundle }}, mountPath: /etc/holdfast/{{ $bundle }}, readOnly: true}
     {{- end }}
     {{- if $secretFiles }}
     - {name: holdfast-secret-files, mountPath: /etc/holdfast/secret-files, readOnly: true}
@@ -176,8 +198,8 @@ container:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
 volumes:
-  {{- with $httpsSecret }}
-  - {name: holdfast-https, secret: {secretName: {{ quote . }}}}
+  {{- range $bundle, $secret := $httpsSecrets }}
+  - {name: holdfast-{{ $bundle }}, secret: {secretName: {{ quote $secret }}}}
   {{- end }}
   {{- with $secretFiles }}
   - {name: holdfast-secret-files, secret: {secretName: {{ quote . }}}}

@@ -233,6 +233,9 @@
   {{- end }}
 {{- end }}
 
+{{- if and .Values.gateway.https.additionalTlsSecrets (not .Values.gateway.https.tlsSecret) }}
+  {{- fail "gateway.https.additionalTlsSecrets requires gateway.https.tlsSecret, which is the default certificate" }}
+{{- end }}
 {{- if .Values.gateway.https.tlsSecret }}
   {{- if .Values.ingress.traffic.enabled }}
     {{- fail "gateway.https.tlsSecret must be empty with ingress.traffic.enabled, because every request of the Ingress would be redirected; set ingress.traffic.tlsSecret instead" }}

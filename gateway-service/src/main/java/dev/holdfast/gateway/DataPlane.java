@@ -30,6 +30,7 @@ import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.stage.ForwardingStage;
+import dev.holdfast.gateway.tls.CertificateSelector;
 import dev.holdfast.gateway.tls.HttpsRedirect;
 import dev.holdfast.gateway.tls.PlainHttpServer;
 import dev.holdfast.gateway.tls.TlsSettings;
@@ -49,6 +50,8 @@ import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoCon
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
@@ -175,12 +178,14 @@ public class DataPlane {
                 .childObserve(ClientPipelineConfigurer.streamObserver(limits.streamIdleTimeout()));
     }
 
-    /** Enables TLS. Spring Boot loads the certificates, selects them by SNI, and reloads renewed ones. */
+    /** Enables TLS. Spring Boot loads the certificates and watches their files. */
     @Bean
-    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> certificates(TlsSettings tls) {
+    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> certificates(
+            TlsSettings tls, SslBundles bundles, InstantSource clock) {
         return factory -> {
             if (tls.enabled()) {
-                factory.setSsl(tls.toSsl());
+                factory.setSsl(Ssl.forBundle(tls.bundle()));
+                factory.addServerCustomizers(new CertificateSelector(tls, bundles, factory.getHttp2(), clock));
             }
         };
     }

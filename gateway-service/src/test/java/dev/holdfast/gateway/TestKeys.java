@@ -21,6 +21,18 @@ final class TestKeys {
         keytool(store, "-genkeypair", "-keyalg", "EC", "-dname", "CN=" + name, "-ext", "san=dns:" + name);
     }
 
+    /** Creates a key store whose certificate has a common name and is for other DNS names. */
+    static void createFor(Path store, String commonName, String... dnsNames) throws IOException, InterruptedException {
+        String names = "san=dns:" + String.join(",dns:", dnsNames);
+        keytool(store, "-genkeypair", "-keyalg", "EC", "-dname", "CN=" + commonName, "-ext", names);
+    }
+
+    /** Creates a key store whose certificate has expired. */
+    static void createExpired(Path store, String... dnsNames) throws IOException, InterruptedException {
+        String names = "san=dns:" + String.join(",dns:", dnsNames);
+        keytool(store, "-genkeypair", "-keyalg", "EC", "-dname", "CN=expired", "-ext", names, "-startdate", "-1y");
+    }
+
     /** Returns the certificate in PEM format. */
     static String certificate(Path store) throws IOException, InterruptedException {
         return keytool(store, "-exportcert", "-rfc");

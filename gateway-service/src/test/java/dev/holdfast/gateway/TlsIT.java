@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -50,6 +51,9 @@ class TlsIT {
         keys = keysDirectory;
         createKey("first");
         createKey("second");
+        TestKeys.createFor(keys.resolve("wildcard"), "wildcard", "*.W.test", "w.test", "second.example");
+        TestKeys.createFor(keys.resolve("exact"), "exact", "a.w.test", "before.test");
+        TestKeys.createExpired(keys.resolve("expired"), "old.w.test", "old.test");
         gateway = TestGateway.start(
                 gatewayDirectory,
                 bundle("first", "location=" + keys.resolve("first")),
@@ -58,13 +62,25 @@ class TlsIT {
                 bundle("second", "location=" + keys.resolve("second")),
                 bundle("second", "type=PKCS12"),
                 bundle("second", "password=" + TestKeys.PASSWORD),
+                bundle("wildcard", "location=" + keys.resolve("wildcard")),
+                bundle("wildcard", "password=" + TestKeys.PASSWORD),
+                bundle("exact", "location=" + keys.resolve("exact")),
+                bundle("exact", "password=" + TestKeys.PASSWORD),
+                bundle("expired", "location=" + keys.resolve("expired")),
+                bundle("expired", "password=" + TestKeys.PASSWORD),
+                "--spring.ssl.bundle.jks.exact.reload-on-update=true",
                 "--spring.ssl.bundle.jks.first.reload-on-update=true",
                 "--spring.ssl.bundle.watch.file.quiet-period=10ms",
                 "--holdfast.gateway.access-log.enabled=true",
                 "--holdfast.gateway.access-log.file=" + keys.resolve("access.log"),
                 "--holdfast.gateway.tls.bundle=first",
-                "--holdfast.gateway.tls.server-name-bundles[0].server-name=second.example",
-                "--holdfast.gateway.tls.server-name-bundles[0].bundle=second",
+                "--holdfast.gateway.tls.server-name-bundles[0].bundle=expired",
+                "--holdfast.gateway.tls.server-name-bundles[1].bundle=wildcard",
+                "--holdfast.gateway.tls.server-name-bundles[2].bundle=exact",
+                "--holdfast.gateway.tls.server-name-bundles[3].server-name=second.example",
+                "--holdfast.gateway.tls.server-name-bundles[3].bundle=second",
+                "--holdfast.gateway.tls.server-name-bundles[4].server-name=*.Second.example",
+                "--holdfast.gateway.tls.server-name-bundles[4].bundle=second",
                 "--holdfast.gateway.tls.redirect-port=0");
         gateway.declare(TestSettings.withLongTimeouts(false), List.of());
         gateway.addNode("raw", node.address());
@@ -162,6 +178,36 @@ class TlsIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        b.w.test,         wildcard
+        B.W.Test,         wildcard
+        w.test,           wildcard
+        a.w.test,         exact
+        c.b.w.test,       first
+        bw.test,          first
+        a.second.example, second
+        old.w.test,       wildcard
+        old.test,         expired
+        """)
+    void selectsCertificateByItsNames(String serverName, String commonName) throws Exception {
+        try (SSLSocket socket = connect(serverName)) {
+            assertThat(subject(socket)).isEqualTo("CN=" + commonName);
+            assertThat(sendRequest(socket)).isEqualTo("HTTP/1.1 200 OK");
+        }
+    }
+
+    @Test
+    void selectsRenewedCertificateByItsNewNames() throws Exception {
+        awaitSubject("before.test", "CN=exact");
+        TestKeys.createFor(keys.resolve("next"), "exact", "a.w.test", "*.after.test");
+
+        Files.move(keys.resolve("next"), keys.resolve("exact"), StandardCopyOption.ATOMIC_MOVE);
+
+        awaitSubject("a.after.test", "CN=exact");
+        awaitSubject("before.test", "CN=first");
+    }
+
     @Test
     void reloadsCertificateWithoutClosingConnections() throws Exception {
         Path before = Files.copy(keys.resolve("first"), keys.resolve("before"));
@@ -169,17 +215,17 @@ class TlsIT {
         try (SSLSocket old = connect("")) {
             sendRequest(old);
             Files.move(keys.resolve("renewed"), keys.resolve("first"), StandardCopyOption.ATOMIC_MOVE);
-            awaitSubject("CN=renewed");
+            awaitSubject("", "CN=renewed");
             assertThat(sendRequest(old)).isEqualTo("HTTP/1.1 200 OK");
         } finally {
             Files.move(before, keys.resolve("first"), StandardCopyOption.ATOMIC_MOVE);
-            awaitSubject("CN=first");
+            awaitSubject("", "CN=first");
         }
     }
 
-    private static void awaitSubject(String expected) {
+    private static void awaitSubject(String serverName, String expected) {
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-            try (SSLSocket socket = connect("")) {
+            try (SSLSocket socket = connect(serverName)) {
                 assertThat(subject(socket)).isEqualTo(expected);
             }
         });

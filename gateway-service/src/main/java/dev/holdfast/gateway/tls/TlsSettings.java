@@ -4,13 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.web.server.Ssl;
 
 /**
  * TLS settings of the data port. Certificates are Spring SSL bundles, referenced as in {@code server.ssl}.
  *
- * @param bundle the SSL bundle of the default certificate, used if no server name matches; empty disables TLS
- * @param serverNameBundles certificates for specific host names (SNI)
+ * @param bundle the SSL bundle of the default certificate, used if no other one matches; empty disables TLS
+ * @param serverNameBundles further certificates, which are selected by the host name that a client requests (SNI)
  * @param redirectPort the port that redirects plain HTTP to HTTPS with 308, and serves the routes that set
  *     {@code allowHttp}; 0 selects a free port. Disabled if unset
  */
@@ -21,9 +20,9 @@ public record TlsSettings(
         @Nullable Integer redirectPort) {
 
     /**
-     * The certificate for one host name.
+     * A certificate that is used for the DNS names among its subject alternative names.
      *
-     * @param serverName the exact host name that clients request
+     * @param serverName a host name or {@code *.domain} for which this certificate is preferred; usually not needed
      * @param bundle the SSL bundle to use
      */
     public record ServerNameBundle(
@@ -37,12 +36,10 @@ public record TlsSettings(
                     "holdfast.gateway.tls.bundle must be set when redirect-port or server-name-bundles is set");
         }
         for (ServerNameBundle name : serverNameBundles) {
-            if (name.serverName().isEmpty()
-                    || name.bundle().isEmpty()
-                    || name.serverName().contains("*")) {
+            if (name.bundle().isEmpty() || !name.serverName().matches("((\\*\\.)?[^*]+)?")) {
                 throw new IllegalArgumentException(
-                        "each entry of holdfast.gateway.tls.server-name-bundles must have a bundle "
-                                + "and a server-name without wildcards (got " + name + ")");
+                        "each entry of holdfast.gateway.tls.server-name-bundles must have a bundle, "
+                                + "and a wildcard must be the whole first label of its server-name (got " + name + ")");
             }
         }
     }
@@ -50,14 +47,5 @@ public record TlsSettings(
     /** Returns whether the data port uses TLS. */
     public boolean enabled() {
         return !bundle.isEmpty();
-    }
-
-    /** Converts these settings to the Spring Boot representation. */
-    public Ssl toSsl() {
-        Ssl ssl = Ssl.forBundle(bundle);
-        ssl.setServerNameBundles(serverNameBundles.stream()
-                .map(name -> new Ssl.ServerNameSslBundle(name.serverName(), name.bundle()))
-                .toList());
-        return ssl;
     }
 }

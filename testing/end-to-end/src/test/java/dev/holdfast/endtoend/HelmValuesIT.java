@@ -107,6 +107,8 @@ class HelmValuesIT {
                         "redirect-port: 8080",
                         "targetPort: traffic-https",
                         "{port: traffic-https}");
+        assertThat(SHELL.run(https + ",gateway.https.additionalTlsSecrets={wildcard-tls}"))
+                .contains("secretName: wildcard-tls", "bundle: https-0", "/etc/holdfast/https-0/tls.crt");
         assertThat(SHELL.attempt(https + ",ingress.traffic.enabled=true,ingress.traffic.hosts={a.example}")
                         .errors())
                 .contains("set ingress.traffic.tlsSecret instead");
