@@ -341,15 +341,71 @@ class RouteRulesIT {
         assertThat(send("OPTIONS /", origin, "Access-Control-Request-Method: PUT"))
                 .startsWith("HTTP/1.1 200")
                 .contains("Allow-" + origin, "Allow-Methods: PUT", "Max-Age: 1800");
-        assertThat(send("PUT /", "Origin: https://other.example")).startsWith("HTTP/1.1 403");
-        assertThat(send("PUT /", "Origin: http://shop.example:99999999999")).startsWith("HTTP/1.1 403");
-        assertThat(send("PUT /", "Origin: null")).startsWith("HTTP/1.1 403");
         assertThat(node.requestCount()).isZero();
 
         assertThat(send("PUT /", origin)).containsOnlyOnce("Allow-Origin").contains(origin, "Vary: Origin");
         assertThat(send("PUT /", "Origin: http://shop.example")).startsWith("HTTP/1.1 200");
         gateway.removeNode(node);
         assertThat(send("PUT /", origin)).startsWith("HTTP/1.1 503").contains("Allow-" + origin);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://other.example",
+                "https://app.example",
+                "https://other.example/.app.example",
+                "http://shop.example:99999999999",
+                "null"
+            })
+    void forwardsRequestFromUnlistedOriginWithoutCorsHeaders(String unlisted) {
+        declare("{cors: {allowedOrigins: ['https://*.app.example'], allowCredentials: true, exposedHeaders: [A]}}");
+        node.setBehavior((request, response) ->
+                response.header("Access-Control-Allow-Origin", "*").send());
+        String origin = "Origin: " + unlisted;
+
+        assertThat(send("OPTIONS /", origin, "Access-Control-Request-Method: GET"))
+                .startsWith("HTTP/1.1 403")
+                .doesNotContain("Access-Control-Allow");
+        assertThat(send("GET /", origin, "Connection: upgrade", "Upgrade: websocket"))
+                .startsWith("HTTP/1.1 403");
+        assertThat(node.requestCount()).isZero();
+        assertThat(List.of("GET /", "POST /", "PUT /", "OPTIONS /"))
+                .allSatisfy(request -> assertThat(send(request, origin))
+                        .startsWith("HTTP/1.1 200")
+                        .contains("Vary: Origin")
+                        .doesNotContain("Access-Control-Allow", "Access-Control-Expose"));
+        assertThat(node.requestCount()).isEqualTo(4);
+    }
+
+    @Test
+    void leavesMethodsAndHeadersOfListedOriginToTheBrowser() {
+        declare("""
+            {cors: {allowedOrigins: ['https://app.example:443'], allowedMethods: [PUT, PATCH],
+                    allowedHeaders: [A, B], exposedHeaders: [C, D], maxAge: 1h}}""");
+        String origin = "Origin: https://app.example";
+
+        assertThat(send("OPTIONS /", origin, "Access-Control-Request-Method: GET", "Access-Control-Request-Headers: e"))
+                .startsWith("HTTP/1.1 200")
+                .contains("Allow-" + origin, "Allow-Methods: PUT, PATCH\r\n", "Allow-Headers: A, B\r\n")
+                .contains("Expose-Headers: C, D\r\n", "Max-Age: 3600\r\n")
+                .doesNotContain("Allow-Credentials");
+        assertThat(send("GET /", origin))
+                .contains("Allow-" + origin, "Expose-Headers: C, D\r\n")
+                .endsWith("node-1 GET /");
+    }
+
+    /** Browsers take {@code *} literally in a request with credentials. */
+    @Test
+    void namesRequestedMethodAndHeadersInPlaceOfWildcards() {
+        declare("{cors: {allowedOrigins: ['https://*.app.example'], allowedMethods: ['*'], allowCredentials: true}}");
+
+        assertThat(send(
+                        "OPTIONS /",
+                        "Origin: https://a.b.app.example",
+                        "Access-Control-Request-Method: PURGE",
+                        "Access-Control-Request-Headers: a,authorization"))
+                .contains("Allow-Methods: PURGE\r\n", "Allow-Headers: a,authorization\r\n", "Allow-Credentials: true");
     }
 
     private void declare(String routes) {
@@ -362,8 +418,12 @@ class RouteRulesIT {
     }
 
     private String send(String methodAndTarget, String... headers) {
+        return sendTo("shop.example", methodAndTarget, headers);
+    }
+
+    private String sendTo(String host, String methodAndTarget, String... headers) {
         try (RawClient client = new RawClient(gateway)) {
-            client.send(RawClient.lines(methodAndTarget + " HTTP/1.1", "Host: shop.example", "Connection: close"));
+            client.send(RawClient.lines(methodAndTarget + " HTTP/1.1", "Host: " + host, "Connection: close"));
             Stream.of(headers).map(RawClient::lines).forEach(client::send);
             return client.send("\r\n").readAll();
         }
