@@ -94,13 +94,7 @@ class RouteExamplesIT {
     void servesSiteWithHstsAndAcmeException() throws IOException {
         declare("site.yaml");
         HttpClient site = with(https, "Host", SOCIAL);
-        HttpClient plain = with(
-                client(gateway.process()
-                        .dataPlane()
-                        .getBean(PlainHttpServer.class)
-                        .port()),
-                "Host",
-                SOCIAL);
+        HttpClient plain = with(plainClient(), "Host", SOCIAL);
 
         assertThat(get(site, "/home").headers().getAll(HSTS)).containsExactly("max-age=31536000; includeSubDomains");
         assertThat(get(site, "/metrics").status()).isEqualTo(403);
@@ -111,6 +105,42 @@ class RouteExamplesIT {
             assertThat(redirect.status()).isEqualTo(308);
             assertThat(redirect.headers().get("Location")).isEqualTo("https://" + SOCIAL + "/home?a=b");
         }
+    }
+
+    @Test
+    void servesAcmeChallengesOfTheGuideBesideNamedHosts() throws IOException {
+        String guide = Files.readString(Path.of("../docs/guides/routes.md"));
+        int start = guide.indexOf("kind: Cluster", guide.indexOf("### ACME challenges"));
+        declareDocuments(guide.substring(start, guide.indexOf("```", start)));
+        String challenge = "/.well-known/acme-challenge/token";
+
+        for (String host : List.of("shop.example.com", "www.shop.example.com")) {
+            HttpClient plain = with(plainClient(), "Host", host);
+
+            assertThat(get(plain, challenge).body()).isEqualTo("acme GET " + challenge);
+            assertThat(get(plain, "/cart").headers().get("Location")).isEqualTo("https://" + host + "/cart");
+        }
+        assertThat(get(with(https, "Host", "shop.example.com"), "/cart").body()).isEqualTo("shop GET /cart");
+        assertThat(get(with(https, "Host", "www.shop.example.com"), "/cart")
+                        .headers()
+                        .get("Location"))
+                .isEqualTo("https://shop.example.com/cart");
+    }
+
+    @Test
+    void redirectsBetweenSchemesWithoutLoop() {
+        nodes.add(new TestNode("site"));
+        gateway.declare(TestSettings.withRoutes("""
+            {allowHttp: true, filters: ['RequestRedirect=301, https', PrefixPath=/app]},
+            {pathPrefix: /plain, filters: ['RequestRedirect=302, http']},
+            {pathPrefix: /port, filters: [{name: RequestRedirect, args: {port: 8443}}]}"""), nodes);
+        HttpClient site = with(https, "Host", "a.test:443");
+
+        assertThat(get(with(plainClient(), "Host", "a.test"), "/a?b").headers().get("Location"))
+                .isEqualTo("https://a.test/a?b");
+        assertThat(get(site, "/a?b").body()).isEqualTo("site GET /app/a?b");
+        assertThat(get(site, "/plain").headers().get("Location")).isEqualTo("http://a.test/plain");
+        assertThat(get(site, "/port").headers().get("Location")).isEqualTo("https://a.test:8443/port");
     }
 
     @Test
@@ -150,14 +180,22 @@ class RouteExamplesIT {
 
     /** Declares each cluster of a manifest with one node, which is named after it. */
     private void declare(String manifest) throws IOException {
-        for (String document :
-                Files.readString(Path.of("../examples/routes", manifest)).split("\n---\n", -1)) {
+        declareDocuments(Files.readString(Path.of("../examples/routes", manifest)));
+    }
+
+    private void declareDocuments(String manifest) {
+        for (String document : manifest.split("\n---\n", -1)) {
             JsonNode parsed = HoldfastJson.yamlMapper().readTree(document);
             ClusterSpec declared = HoldfastJson.yamlMapper().treeToValue(parsed.required("spec"), ClusterSpec.class);
             ClusterId id = new ClusterId(parsed.required("id").asString());
             nodes.add(new TestNode(id.value()));
             gateway.declare(id, declared.withIdAndNodes(Optional.empty(), List.of()), List.of(nodes.getLast()));
         }
+    }
+
+    private static HttpClient plainClient() {
+        return client(
+                gateway.process().dataPlane().getBean(PlainHttpServer.class).port());
     }
 
     private static HttpClient client(int port) {

@@ -408,6 +408,66 @@ class RouteRulesIT {
                 .contains("Allow-Methods: PURGE\r\n", "Allow-Headers: a,authorization\r\n", "Allow-Credentials: true");
     }
 
+    /** Covers the extended redirect features of the Gateway API: scheme, port, path and status. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {}                                         | a.test      | /old/x      | 302 | http://a.test/old/x
+        {}                                         | a.test:8080 | /old/x      | 302 | http://a.test:8080/old/x
+        {}                                         | a.test:80   | /old/x      | 302 | http://a.test/old/x
+        {scheme: https}                            | a.test:8080 | /old/x      | 302 | https://a.test/old/x
+        {scheme: https, statusCode: 301}           | a.test      | /old/x      | 301 | https://a.test/old/x
+        {scheme: https, hostname: b.test}          | a.test      | /old/x      | 302 | https://b.test/old/x
+        {scheme: https, port: 443}                 | a.test      | /old/x      | 302 | https://a.test/old/x
+        {scheme: https, port: 8443}                | [::1]:8080  | /old/x      | 302 | https://[::1]:8443/old/x
+        {scheme: https, port: 80}                  | a.test      | /old/x      | 302 | https://a.test:80/old/x
+        {scheme: http}                             | a.test:8080 | /old/x      | 302 | http://a.test/old/x
+        {port: 80}                                 | a.test:8080 | /old/x      | 302 | http://a.test/old/x
+        {port: 8083}                               | a.test      | /old/x      | 302 | http://a.test:8083/old/x
+        {port: 8083, statusCode: 303}              | [::1]       | /old/x      | 303 | http://[::1]:8083/old/x
+        {port: 8083, hostname: b.test}             | a.test      | /old/x      | 302 | http://b.test:8083/old/x
+        {hostname: b.test, statusCode: 307}        | a.test:8080 | /old/x      | 307 | http://b.test:8080/old/x
+        {replaceFullPath: /new, statusCode: 308}   | a.test      | /old/x?q=1  | 308 | http://a.test/new?q=1
+        {replaceFullPath: /a%20b, hostname: b.test} | a.test     | /old/x      | 302 | http://b.test/a%20b
+        {replacePrefixMatch: /new}                 | a.test      | /old/x      | 302 | http://a.test/new/x
+        {replacePrefixMatch: /new/}                | a.test      | /old/x      | 302 | http://a.test/new/x
+        {replacePrefixMatch: /new}                 | a.test      | /old        | 302 | http://a.test/new
+        {replacePrefixMatch: /new}                 | a.test      | /old/       | 302 | http://a.test/new/
+        {replacePrefixMatch: /new}                 | a.test      | /old/a%2Fb?q=%26+^ | 302 | http://a.test/new/a%2Fb?q=%26+^
+        {replacePrefixMatch: /}                    | a.test      | /old/x      | 302 | http://a.test/x
+        {replacePrefixMatch: /}                    | a.test      | /old        | 302 | http://a.test/
+        {replacePrefixMatch: ""}                   | a.test      | /old/x      | 302 | http://a.test/x
+        {replacePrefixMatch: ""}                   | a.test      | /old?q      | 302 | http://a.test/?q
+        """)
+    void redirectsToPartsOfTheRequestUrl(String arguments, String host, String target, int status, String location) {
+        declare("{}");
+        for (String prefix : List.of("/old", "/old/")) {
+            gateway.redeclare(TestSettings.withRoutes(
+                    "{pathPrefix: " + prefix + ", filters: [{name: RequestRedirect, args: " + arguments + "}]}"));
+
+            assertThat(sendTo(host, "GET " + target))
+                    .startsWith("HTTP/1.1 " + status)
+                    .contains("Location: " + location + "\r\n");
+        }
+        assertThat(node.requestCount()).isZero();
+    }
+
+    @Test
+    void neverRedirectsToAnotherHostThanTheRequested() {
+        declare("""
+            {host: '*.a.test', pathPrefix: /old, filters: [{name: RequestRedirect, args: {replacePrefixMatch: ''}}]}""");
+
+        assertThat(List.of("/old//b.test", "/old/\\b.test", "/old/@b.test", "/old/%0D%0ALocation:%20//b.test"))
+                .allSatisfy(path -> assertThat(sendTo(
+                                "w.a.test", "GET " + path, "X-Forwarded-Host: b.test", "X-Forwarded-Proto: https"))
+                        .containsOnlyOnce("\nLocation: ")
+                        .contains("\nLocation: http://w.a.test/"));
+        assertThat(List.of("/old%2F.b.test", "/old;@b.test", "//old/b.test", "http://b.test/old"))
+                .allSatisfy(target ->
+                        assertThat(sendTo("w.a.test", "GET " + target)).startsWith("HTTP/1.1 400"));
+        assertThat(List.of("b.test/.a.test", "b.test#.a.test", "w.a.test:1@b.test"))
+                .allSatisfy(host -> assertThat(sendTo(host, "GET /old")).startsWith("HTTP/1.1 400"));
+    }
+
     private void declare(String routes) {
         gateway.declare(TestSettings.withRoutes(routes), List.of(node));
     }

@@ -178,6 +178,11 @@ public final class RouteCompiler {
         return type.expandsPath(type.arguments(rule));
     }
 
+    private static boolean rewritesPath(RouteRule rule) {
+        RuleType type = RuleType.named(rule.name()).orElseThrow();
+        return type.rewritesPath(type.arguments(rule));
+    }
+
     private CompiledRoute addFilters(CompiledRoute matching, Route route) {
         List<GatewayFilter> request = new ArrayList<>();
         List<GatewayFilter> response = new ArrayList<>();
@@ -189,14 +194,15 @@ public final class RouteCompiler {
         if (route.filters().stream().anyMatch(RouteCompiler::expandsPath)) {
             request.add(RouteCompiler::rejectEncodedSlashInVariable);
         }
-        if (route.filters().stream()
-                .anyMatch(rule -> RuleType.named(rule.name()).orElseThrow().rewritesPath())) {
+        if (route.filters().stream().anyMatch(RouteCompiler::rewritesPath)) {
             request.add(requireLiteralPrefix(route.pathPrefix()));
         }
         for (RouteRule rule : route.filters()) {
             RuleType type = RuleType.named(rule.name()).orElseThrow();
             Map<String, String> arguments = type.arguments(rule);
-            GatewayFilter filter = factories.createFilter(type, arguments);
+            GatewayFilter filter = type == RuleType.REQUEST_REDIRECT
+                    ? new RequestRedirectFilter(arguments, route.pathPrefix())
+                    : factories.createFilter(type, arguments);
             if (type.phase() == RuleType.Phase.REQUEST) {
                 request.add(filter);
                 variant.append('\n').append(rule.toNotation(Secret::reveal));

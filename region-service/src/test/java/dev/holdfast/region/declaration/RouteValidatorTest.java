@@ -41,6 +41,13 @@ class RouteValidatorTest {
             filters    ; RedirectTo=301, /100%                    ; argument url is invalid
             filters    ; RedirectTo=301, https://$host$uri        ; cannot contain variables
             filters    ; RedirectTo=301, /, true, true            ; must have a host
+            filters    ; RequestRedirect=200                      ; must be 301
+            filters    ; RequestRedirect=301, ftp                 ; must be http or https
+            filters    ; RequestRedirect=301, https, a.test:8443  ; without a port
+            filters    ; RequestRedirect=301, https, a, 65536     ; from 1 to 65535
+            filters    ; RequestRedirect=301, https, a, 1, @b     ; starts with a slash
+            filters    ; RequestRedirect=301, https, a, 1, /100%  ; is invalid
+            filters    ; RequestRedirect=301, https, a, 1, /a, /b ; not both
             filters    ; RewritePath=/(a), /\\1                   ; as $1
             filters    ; PrefixPath=a                             ; starts with one slash
             predicates ; Method=PROPFIND                          ; must be GET
@@ -65,6 +72,7 @@ class RouteValidatorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {filters: [{name: StripPrefix, args: {part: 1}}]}            | routes[0].filters[0] | has no argument part
+            {filters: [StripPrefix, RequestRedirect]}                    | routes[0].filters[1] | first request filter
             {filters: [PrefixPath=/a, PrefixPath=/b]}                    | routes[0].filters[1] | only once
             {predicates: ['Path=/{a}, /b'], filters: ['SetPath=/{a}']}   | routes[0].filters[0] | every pattern
             {predicates: ['Path=/{a}'], filters: ['SetRequestHeader=A, http://{a}']} | routes[0].filters[0] | merged

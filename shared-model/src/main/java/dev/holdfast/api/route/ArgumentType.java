@@ -33,6 +33,12 @@ enum ArgumentType {
     REPLACEMENT("[ -~]*", "printable ASCII"),
     PATH_REPLACEMENT("[\\w.~!$&'()*+,;=:@%/{}\\\\-]*", "a percent-encoded path without a query"),
     REDIRECT_STATUS("30[12378]", "301, 302, 303, 307 or 308"),
+    REDIRECT_PATH(
+            "(/[\\w.~!&'()*+,;=:@%/-]*)?",
+            "a percent-encoded path that starts with a slash, without a query or variables"),
+    SCHEME("https?", "http or https"),
+    HOST_NAME("[\\w.-]{1,253}", "a host name without a port"),
+    PORT("[1-9]\\d{0,4}", "a port from 1 to 65535"),
     URL("(https?:/)?/[!-~&&[^{}]]*", "an HTTP or HTTPS URL or an absolute path, without variables");
 
     private final Pattern syntax;

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 public final class RouteRuleValidator {
 
     private static final int MAX_ARGUMENT_LENGTH = 4096;
+    private static final int MAX_PORT = 65_535;
 
     /** Stands for a secret whose value is not known here. It is a valid header value and regular expression. */
     private static final Secret UNKNOWN_VALUE = Secret.of("unknown");
@@ -105,9 +106,16 @@ public final class RouteRuleValidator {
     }
 
     private void check(RouteRule rule, RuleType type) {
+        require(
+                type != RuleType.REQUEST_REDIRECT
+                        || used.stream().noneMatch(earlier -> earlier.phase() == Phase.REQUEST),
+                "must be the first request filter, because it redirects the URL that the client requested");
         require(used.add(type) || !ONCE_PER_ROUTE.contains(type), "may appear only once in a route");
         Map<String, String> arguments = type.arguments(
                 SecretFields.map(rule, secret -> secret.inlineValue().isPresent() ? secret : UNKNOWN_VALUE));
+        require(
+                !(arguments.containsKey("replaceFullPath") && arguments.containsKey("replacePrefixMatch")),
+                "takes replaceFullPath or replacePrefixMatch, but not both");
         for (Parameter parameter : type.parameters()) {
             String argument = arguments.get(parameter.name());
             try {
@@ -142,6 +150,11 @@ public final class RouteRuleValidator {
             case PATH_PATTERNS -> checkPathPatterns(elements);
             case TEMPLATE, PATH_TEMPLATE -> checkTemplate(argument);
             case NETWORKS -> elements.forEach(network -> checkParses(() -> checkNetwork(network)));
+            case REDIRECT_PATH -> checkParses(() -> URI.create("http://host" + argument));
+            case PORT ->
+                require(
+                        Integer.parseInt(argument) <= MAX_PORT,
+                        "must be a port from 1 to 65535 (got " + argument + ")");
             case URL -> checkRedirectUrl(argument, Boolean.parseBoolean(all.get("includePath")));
             default -> {
                 // The syntax is sufficient.
@@ -153,12 +166,13 @@ public final class RouteRuleValidator {
         checkParses(() -> URI.create(url));
         require(
                 !NGINX_VARIABLE.matcher(url).find(),
-                "cannot contain variables (got " + url + "); set includePath and includeRequestParams to keep the"
-                        + " request's path and query, or write %24 for a dollar sign");
+                "cannot contain variables (got " + url + "); use RequestRedirect to keep the request's host, path or"
+                        + " query, or write %24 for a dollar sign");
         // The request's path could otherwise supply the host.
         require(
                 !includePath || URI.create(url).getRawAuthority() != null,
-                "must have a host if includePath is true (got " + url + ")");
+                "must have a host if includePath is true (got " + url
+                        + "); use RequestRedirect to keep the request's host");
     }
 
     private static void checkNetwork(String network) {

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The Spring Cloud Gateway factories that a route may use, with their parameters in shortcut order. */
+/**
+ * The predicates and filters that a route may use, with their parameters in shortcut order. All but
+ * {@code RequestRedirect}, which follows the Gateway API, are factories of Spring Cloud Gateway.
+ */
 public enum RuleType {
     PATH("Path", Phase.MATCH, required("patterns", ArgumentType.PATH_PATTERNS)),
     METHOD("Method", Phase.MATCH, required("methods", ArgumentType.METHODS)),
@@ -46,6 +49,15 @@ public enum RuleType {
             required("url", ArgumentType.URL),
             optional("includeRequestParams", ArgumentType.BOOLEAN),
             optional("includePath", ArgumentType.BOOLEAN)),
+    REQUEST_REDIRECT(
+            "RequestRedirect",
+            Phase.REQUEST,
+            optional("statusCode", ArgumentType.REDIRECT_STATUS),
+            optional("scheme", ArgumentType.SCHEME),
+            optional("hostname", ArgumentType.HOST_NAME),
+            optional("port", ArgumentType.PORT),
+            optional("replaceFullPath", ArgumentType.REDIRECT_PATH),
+            optional("replacePrefixMatch", ArgumentType.REDIRECT_PATH)),
 
     ADD_RESPONSE_HEADER(
             "AddResponseHeader",
@@ -99,9 +111,13 @@ public enum RuleType {
         return phase;
     }
 
-    /** Returns whether this filter changes the path. */
-    public boolean rewritesPath() {
-        return this == STRIP_PREFIX || this == PREFIX_PATH || this == SET_PATH || this == REWRITE_PATH;
+    /** Returns whether this filter changes the path, or redirects to a path that it derives from it. */
+    public boolean rewritesPath(Map<String, String> arguments) {
+        return this == STRIP_PREFIX
+                || this == PREFIX_PATH
+                || this == SET_PATH
+                || this == REWRITE_PATH
+                || arguments.containsKey("replacePrefixMatch");
     }
 
     /** Returns whether this filter builds the path from a template with {@code {variable}} placeholders. */
