@@ -230,6 +230,17 @@ public final class TestGateway implements AutoCloseable {
         });
     }
 
+    /** Adds a healthy node as an inactive spare. */
+    void addSpare(TestNode node) {
+        change(change -> {
+            add(change, SHOP, node, "a");
+            change.put(change.node(new NodeId(node.name()))
+                    .orElseThrow()
+                    .withFailover(
+                            new FailoverTraits(Optional.empty(), FailoverTraits.DEFAULT_PRIORITY, false, true, 0)));
+        });
+    }
+
     void removeNode(TestNode node) {
         change(change -> change.delete(new NodeId(node.name())));
     }

@@ -122,6 +122,7 @@ CREATE TABLE cluster_spares (
     epoch bigint NOT NULL CHECK (epoch >= 0),
     active jsonb NOT NULL,
     shortfall integer NOT NULL CHECK (shortfall >= 0),
+    failing jsonb NOT NULL,
     paused jsonb,
     pending_work jsonb NOT NULL,
     version bigint NOT NULL CHECK (version > 0)

@@ -2,6 +2,7 @@ package dev.holdfast.failover.config;
 
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
+import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
@@ -18,6 +19,9 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -40,7 +44,7 @@ import org.springframework.web.client.RestClient;
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FailoverSettings.class)
-@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class})
+@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class, ServiceDiscoveryConfiguration.class})
 class FailoverConfiguration {
 
     @Bean
@@ -126,9 +130,18 @@ class FailoverConfiguration {
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
+            HttpClients agentClients,
+            ServiceDirectory services,
             FailoverSettings settings,
             FailoverMetrics metrics) {
-        return SpareReconciler.controller(runtime, replica, clients, settings.timings(), metrics);
+        return SpareReconciler.controller(
+                runtime,
+                replica,
+                clients,
+                agentClients.clientsByAddress(
+                        GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.responseTimeout()),
+                settings.timings(),
+                metrics);
     }
 
     @Bean

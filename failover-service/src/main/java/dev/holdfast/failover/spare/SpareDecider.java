@@ -37,7 +37,13 @@ final class SpareDecider {
     }
 
     static SpareDecision decide(SpareSnapshot snapshot) {
-        return new SpareDecider(snapshot).decide();
+        SpareDecision failing = FailingNodeDecider.decide(snapshot);
+        SpareDecision spares =
+                new SpareDecider(snapshot.withStored(failing.next()).withFailingNodesUnavailable()).decide();
+        return new SpareDecision(
+                spares.next(),
+                Stream.concat(failing.events().stream(), spares.events().stream())
+                        .toList());
     }
 
     private SpareDecision decide() {
@@ -60,7 +66,7 @@ final class SpareDecider {
             return Optional.of(replacedNode.get().id() + " has recovered");
         }
         return takeover.step() == Step.FENCING && !isServing(takeover.spare())
-                ? Optional.of("it is unhealthy or out of service")
+                ? Optional.of("it is unhealthy, failing or out of service")
                 : Optional.empty();
     }
 
@@ -107,7 +113,7 @@ final class SpareDecider {
                 serving--;
                 builder.release(activation, "enough other nodes have been healthy for the stabilization period");
             } else if (!serves && serving >= needed) {
-                builder.release(activation, "it is unhealthy or out of service");
+                builder.release(activation, "it is unhealthy, failing or out of service");
             }
         }
         if (serving >= needed) {
@@ -157,7 +163,7 @@ final class SpareDecider {
     }
 
     private String activationReason() {
-        return snapshot.required() + " nodes are required; unhealthy or out of service: "
+        return snapshot.required() + " nodes are required; unhealthy, failing or out of service: "
                 + unavailableNodes().map(NodeId::value).toList();
     }
 

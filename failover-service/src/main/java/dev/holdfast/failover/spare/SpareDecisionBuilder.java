@@ -69,6 +69,7 @@ final class SpareDecisionBuilder {
                         epoch,
                         active,
                         shortfall,
+                        stored.failing(),
                         stored.paused(),
                         new PendingSpareWork(takeovers, rejoining, hooks),
                         stored.version()),

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.spare;
 
+import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryTimings;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,35 +45,44 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
     private final ReconcilerRuntime runtime;
     private final ClusterStateReplica replica;
     private final FailoverClients clients;
+    private final Supplier<Map<String, GatewayTrafficApi>> gateways;
     private final PrimaryTimings timings;
     private final FailoverMetrics failoverMetrics;
     private final SpareMetrics metrics;
     private final Map<ClusterId, SpareWebhookDriver> drivers = new ConcurrentHashMap<>();
+    private final Map<ClusterId, RequestMonitor> monitors = new ConcurrentHashMap<>();
 
     private SpareReconciler(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
+            Supplier<Map<String, GatewayTrafficApi>> gateways,
             PrimaryTimings timings,
             FailoverMetrics failoverMetrics) {
         this.runtime = runtime;
         this.replica = replica;
         this.clients = clients;
+        this.gateways = gateways;
         this.timings = timings;
         this.failoverMetrics = failoverMetrics;
         this.metrics = new SpareMetrics(runtime.meters());
     }
 
-    /** Returns the controller of spares, which is not started yet. */
+    /**
+     * Returns the controller of spares, which is not started yet.
+     *
+     * @param gateways supplies the current gateways by address
+     */
     public static Controller<ClusterId> controller(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
+            Supplier<Map<String, GatewayTrafficApi>> gateways,
             PrimaryTimings timings,
             FailoverMetrics metrics) {
         Controller<ClusterId> controller = runtime.newController(
                 timings.controllerOptions("spare", WORKERS),
-                new SpareReconciler(runtime, replica, clients, timings, metrics));
+                new SpareReconciler(runtime, replica, clients, gateways, timings, metrics));
         controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
         return controller;
@@ -104,6 +115,13 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
             return timings.tickInterval();
         }
         metrics.updateShortfall(cluster, cached.spares());
+        if (state.unavailableDependencyOf(cluster).isPresent()) {
+            // The requests would fail on a spare too.
+            monitors.remove(cluster);
+        } else {
+            monitors.computeIfAbsent(cluster, _ -> new RequestMonitor(gateways, clients.executor()))
+                    .tick(cached, context.now());
+        }
         SpareSnapshot snapshot =
                 SpareSnapshot.of(context.now(), cached, state.globalPause().isPresent());
         if (snapshot.hasWork()) {
@@ -119,7 +137,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
         } else {
             closeDriver(cluster);
         }
-        if (SpareDecider.decide(withResponses(snapshot)).hasChanges()) {
+        if (SpareDecider.decide(withObservations(snapshot)).hasChanges()) {
             context.<List<SpareDecision.Event>>changeStore(change -> change.clusterSnapshot(cluster)
                             .filter(current -> hasSpares(current.cluster()))
                             .map(current -> decideAndStore(change, current))
@@ -139,10 +157,15 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
                         .map(spares -> new StoredState(current, spares)));
     }
 
-    private SpareSnapshot withResponses(SpareSnapshot snapshot) {
-        return Optional.ofNullable(drivers.get(snapshot.stored().cluster()))
+    /** Adds what only this replica knows: the responses of webhooks and the outcomes of requests. */
+    private SpareSnapshot withObservations(SpareSnapshot snapshot) {
+        ClusterId cluster = snapshot.stored().cluster();
+        return Optional.ofNullable(drivers.get(cluster))
                 .map(driver -> snapshot.withResponses(driver.responses(snapshot)))
-                .orElse(snapshot);
+                .orElse(snapshot)
+                .withRequests(Optional.ofNullable(monitors.get(cluster))
+                        .map(RequestMonitor::histories)
+                        .orElse(Map.of()));
     }
 
     private SpareWebhookDriver newDriver(ClusterId cluster, Runnable wake) {
@@ -163,12 +186,13 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
     @Override
     public void release(ClusterId cluster) {
         closeDriver(cluster);
+        monitors.remove(cluster);
         metrics.remove(cluster);
     }
 
     private List<SpareDecision.Event> decideAndStore(StateChange change, ClusterState.ClusterSnapshot clusterSnapshot) {
         ClusterId cluster = clusterSnapshot.cluster().id();
-        SpareSnapshot snapshot = withResponses(SpareSnapshot.of(
+        SpareSnapshot snapshot = withObservations(SpareSnapshot.of(
                 change.now(), clusterSnapshot, change.globalPause().isPresent()));
         SpareDecision decision = SpareDecider.decide(snapshot);
         List<JournalEntry> entries = new ArrayList<>();
@@ -202,6 +226,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
                         "node." + member.id(),
                         member.state()
                                 + (member.spare() ? " SPARE" : "")
+                                + (next.isFailing(member.id()) ? ", requests failing" : "")
                                 + member.healthySince()
                                         .map(since -> ", healthy since " + since)
                                         .orElse("")));

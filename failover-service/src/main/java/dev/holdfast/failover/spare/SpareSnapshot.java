@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param stabilization how long a recovered node must be healthy before its spare is released
  * @param paused whether automatic activation is paused, for this cluster or globally
  * @param service the state of the service that webhooks control
+ * @param requests the recent requests to each node; a node without an entry is unknown
  */
 @RecordBuilder
 record SpareSnapshot(
@@ -44,7 +45,8 @@ record SpareSnapshot(
         List<Member> members,
         ClusterSpares stored,
         boolean paused,
-        ManagedService service)
+        ManagedService service,
+        Map<NodeId, RequestHistory> requests)
         implements SpareSnapshotBuilder.With {
 
     /** A deleted node is redeclared within days, if at all, because replacing a machine can take that long. */
@@ -52,6 +54,7 @@ record SpareSnapshot(
 
     SpareSnapshot {
         members = List.copyOf(members);
+        requests = Map.copyOf(requests);
     }
 
     /**
@@ -73,6 +76,10 @@ record SpareSnapshot(
 
         boolean isServing() {
             return state == State.SERVING;
+        }
+
+        private Member asUnavailable() {
+            return new Member(id, priority, spare, State.UNAVAILABLE, healthySince, inService, unhealthy);
         }
 
         /** Returns whether the node is serving and has been healthy for the given period. */
@@ -148,7 +155,8 @@ record SpareSnapshot(
                 cluster.nodes().stream().map(node -> member(node, cluster)).toList(),
                 stored,
                 globallyPaused || stored.paused().isPresent(),
-                new ManagedService(settings.webhooks(), settings.drainTimeout(), Map.of()));
+                new ManagedService(settings.webhooks(), settings.drainTimeout(), Map.of()),
+                Map.of());
     }
 
     /** Returns the initial state, whose epoch exceeds any epoch of a deleted cluster with the same ID. */
@@ -158,6 +166,13 @@ record SpareSnapshot(
 
     SpareSnapshot withResponses(Map<PendingRequest, Response> responses) {
         return withService(new ManagedService(service.webhook(), service.drainTimeout(), responses));
+    }
+
+    /** Returns a copy in which the nodes that are stored as failing are unavailable. */
+    SpareSnapshot withFailingNodesUnavailable() {
+        return withMembers(members.stream()
+                .map(member -> stored.isFailing(member.id()) ? member.asUnavailable() : member)
+                .toList());
     }
 
     Optional<Member> member(NodeId id) {
@@ -196,6 +211,7 @@ record SpareSnapshot(
     private boolean needsFencing(Member member) {
         return member.inService()
                 && (member.unhealthy()
+                        || stored.isFailing(member.id())
                         || stored.pendingWork().rejoining().stream()
                                 .map(Rejoin::node)
                                 .anyMatch(member.id()::equals));

@@ -15,8 +15,9 @@ import java.util.Optional;
  * @param cluster cluster ID
  * @param epoch counter that increases with each activation or release
  * @param required number of nodes that must receive traffic
- * @param serving number of nodes that receive traffic, including active spares
+ * @param serving number of nodes that receive traffic and are not {@code failing}, including active spares
  * @param shortfall number of missing nodes for which no spare is left
+ * @param failing nodes that count as unavailable because their requests fail, although they may pass their check
  * @param active spares that receive traffic
  * @param activating spares whose activation through webhooks is in progress
  * @param rejoining released spares and fenced nodes that have yet to rejoin
@@ -31,6 +32,7 @@ public record SparesView(
         int required,
         int serving,
         int shortfall,
+        List<ClusterSpares.FailingNode> failing,
         List<ClusterSpares.Activation> active,
         List<ActivationProgress> activating,
         List<NodeId> rejoining,
@@ -59,14 +61,17 @@ public record SparesView(
 
     static SparesView of(SpareSnapshot snapshot, Optional<ClusterPrimary.Pause> globalPause) {
         ClusterSpares stored = snapshot.stored();
+        List<SpareSnapshot.Member> members =
+                snapshot.withFailingNodesUnavailable().members();
         return new SparesView(
                 stored.cluster(),
                 stored.epoch(),
                 snapshot.required(),
-                (int) snapshot.members().stream()
+                (int) members.stream()
                         .filter(member -> member.isServing() && (!member.spare() || stored.isActive(member.id())))
                         .count(),
                 stored.shortfall(),
+                stored.failing(),
                 stored.active(),
                 stored.pendingWork().takeovers().stream()
                         .map(each -> new ActivationProgress(
@@ -80,7 +85,7 @@ public record SparesView(
                 stored.pendingWork().rejoining().stream()
                         .map(PendingSpareWork.Rejoin::node)
                         .toList(),
-                snapshot.members().stream()
+                members.stream()
                         .filter(member -> member.spare() && member.isServing() && !stored.isActive(member.id()))
                         .map(SpareSnapshot.Member::id)
                         .toList(),

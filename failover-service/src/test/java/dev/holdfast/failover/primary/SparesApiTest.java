@@ -45,8 +45,8 @@ class SparesApiTest extends FailoverApiTestBase {
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.serving").value(1))
                 .andExpect(jsonPath("$.next[0]")
-                        .value(web + "-c is now active: 2 nodes are required; unhealthy or out of service: [" + web
-                                + "-a]"));
+                        .value(web + "-c is now active: 2 nodes are required; unhealthy, failing or out of service: ["
+                                + web + "-a]"));
     }
 
     @Test

@@ -58,7 +58,14 @@ class SpareDeciderTest {
 
     private SpareDecision decide() {
         SpareDecision decision = SpareDecider.decide(new SpareSnapshot(
-                now, required, STABILIZATION, List.copyOf(members.values()), stored, paused, ManagedService.NONE));
+                now,
+                required,
+                STABILIZATION,
+                List.copyOf(members.values()),
+                stored,
+                paused,
+                ManagedService.NONE,
+                Map.of()));
         stored = decision.next();
         return decision;
     }

@@ -2,6 +2,7 @@ package dev.holdfast.failover.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryTimings;
@@ -50,6 +51,14 @@ final class SpareFixtures {
 
     static Controller<ClusterId> controller(
             ReconcilerRuntime runtime, ClusterStateReplica replica, HookClientFactory clients) {
+        return controller(runtime, replica, clients, Map.of());
+    }
+
+    static Controller<ClusterId> controller(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            HookClientFactory clients,
+            Map<String, GatewayTrafficApi> gateways) {
         return SpareReconciler.controller(
                 runtime,
                 replica,
@@ -59,6 +68,7 @@ final class SpareFixtures {
                         },
                         clients,
                         Runnable::run),
+                () -> gateways,
                 TIMINGS,
                 new FailoverMetrics(runtime.meters(), runtime.store()));
     }

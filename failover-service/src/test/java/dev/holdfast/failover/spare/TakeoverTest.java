@@ -122,7 +122,8 @@ class TakeoverTest {
                 List.copyOf(members.values()),
                 stored,
                 paused,
-                new ManagedService(Optional.of(webhook), DRAIN, responses));
+                new ManagedService(Optional.of(webhook), DRAIN, responses),
+                Map.of());
     }
 
     private List<EventType> decide() {
@@ -425,7 +426,8 @@ class TakeoverTest {
                 known.members(),
                 stored,
                 false,
-                new ManagedService(Optional.empty(), DRAIN, Map.of())));
+                new ManagedService(Optional.empty(), DRAIN, Map.of()),
+                Map.of()));
         assertThat(decision.next().isActive(T)).isTrue();
         assertThat(decision.next().pendingWork().takeovers()).isEmpty();
         assertThat(decision.next().pendingWork().rejoining()).isEmpty();
@@ -489,5 +491,22 @@ class TakeoverTest {
             stored = stored.withPendingWork(
                     new PendingSpareWork(pendingWork.takeovers(), pendingWork.rejoining(), List.of()));
         }
+    }
+
+    @Test
+    void fencesNodeThatFailsRequestsAndKeepsTheSpareAfterItRejoins() {
+        stored = stored.withFailing(List.of(new ClusterSpares.FailingNode(A, now)));
+
+        assertThat(decide()).containsExactly(EventType.FAILOVER_STARTED);
+        assertThat(pendingRequests()).containsExactly("FENCE a");
+        completeRequests();
+        completeRequests();
+        completeRequests();
+        assertThat(pendingRequests()).containsExactly("REJOIN a");
+        assertThat(completeRequests()).containsExactly(EventType.NODE_REJOINED);
+
+        advance(Duration.ofHours(1));
+        assertThat(decide()).isEmpty();
+        assertThat(active()).containsExactly(T);
     }
 }

@@ -141,7 +141,8 @@ public final class NodeStatsRegistry implements NodeActivity {
                 stats.stream().mapToLong(NodeStats::responses).sum(),
                 stats.stream().mapToLong(NodeStats::errors).sum(),
                 stats.stream().map(NodeStats::totalLatency).reduce(Duration.ZERO, Duration::plus),
-                stats.stream().map(NodeStats::latencyHistogram).reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus));
+                stats.stream().map(NodeStats::latencyHistogram).reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus),
+                now.ejectedUntil().isPresent());
     }
 
     @Override

@@ -5,10 +5,12 @@ import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The nodes that are eligible for the next request to a cluster.
@@ -50,7 +52,8 @@ record Candidates(List<Tier> tiers, boolean panic) {
 
     /**
      * Selects the {@code available} nodes, or all serving nodes if availability is below the panic threshold. Multiple
-     * tiers that together have enough capacity do not panic, however many nodes of one tier are down.
+     * tiers that together have enough capacity do not panic, however many nodes of one tier are down. Neither does a
+     * cluster with an available spare, which shows that the health check is passable.
      */
     static Candidates of(RoutedCluster cluster, List<Target> available) {
         Collection<Target> serving = cluster.serving();
@@ -62,7 +65,9 @@ record Candidates(List<Tier> tiers, boolean panic) {
                 .sum();
         boolean enough = totalWeightByTier.size() > 1 && sum >= 1;
         int threshold = cluster.settings().balancing().panicThreshold();
-        if (!enough && available.size() * 100 < threshold * serving.size()) {
+        boolean hasSpare = !cluster.fallbackSpares().isEmpty()
+                || available.stream().anyMatch(target -> cluster.isSpare(target.id()));
+        if (!enough && !hasSpare && available.size() * 100 < threshold * serving.size()) {
             return new Candidates(List.of(new Tier(0, 1, List.copyOf(serving))), true);
         }
         List<Tier> tiers = new ArrayList<>();
@@ -74,6 +79,28 @@ record Candidates(List<Tier> tiers, boolean panic) {
             remaining -= share;
         }
         return new Candidates(tiers, false);
+    }
+
+    /**
+     * Selects one of the available fallback spares for each other node of the cluster. The remaining ones receive only
+     * retries.
+     *
+     * @param spares most preferred first
+     */
+    static Candidates ofSpares(RoutedCluster cluster, List<Target> spares) {
+        int others = cluster.nodes().size() - cluster.fallbackSpares().size();
+        int used = Math.min(spares.size(), Math.max(1, others));
+        return new Candidates(
+                Stream.of(
+                                new Tier(0, 1, sortedById(spares.subList(0, used))),
+                                new Tier(1, 0, sortedById(spares.subList(used, spares.size()))))
+                        .filter(tier -> !tier.targets().isEmpty())
+                        .toList(),
+                false);
+    }
+
+    private static List<Target> sortedById(List<Target> targets) {
+        return targets.stream().sorted(Comparator.comparing(Target::id)).toList();
     }
 
     /** Returns the fraction of all requests that the tier can handle, at most 1. */

@@ -29,6 +29,9 @@ final class SubsetBalancer {
 
     private static final Logger log = LoggerFactory.getLogger(SubsetBalancer.class);
 
+    /** Failed attempts after which a request prefers a spare, because the default limit allows only one more. */
+    private static final int ATTEMPTS_BEFORE_FALLBACK = 2;
+
     private final ClusterId cluster;
     private final SubsetKey subsetKey;
     private final String name;
@@ -40,6 +43,7 @@ final class SubsetBalancer {
      * Precomputed selection state.
      *
      * @param cluster the complete cluster from the routing table
+     * @param fallback the inactive spares; if {@code tierSelector} has them instead, the ejected nodes
      * @param validUntil the monotonic time of the next slow start weight increase
      */
     private record Selection(
@@ -47,10 +51,22 @@ final class SubsetBalancer {
             EjectedNodes ejected,
             boolean panic,
             TierSelector tierSelector,
+            TierSelector fallback,
             StickySessions sessions,
             NodeConcurrencyLimit limit,
             SlowStart starts,
             long validUntil) {
+
+        /** A node at its concurrency limit is not lost, so spares do not take its overflow. */
+        boolean needsFallback(AttemptedNodes attempted) {
+            return attempted.targets().size() >= ATTEMPTS_BEFORE_FALLBACK
+                    || !tierSelector.hasUntried(attempted, _ -> true);
+        }
+
+        boolean hasUntried(AttemptedNodes attempted, Predicate<Target> among) {
+            return tierSelector.hasUntried(attempted, among)
+                    || (needsFallback(attempted) && fallback.hasUntried(attempted, among));
+        }
 
         SelectedNode select(Target target, int maxRequests) {
             return new SelectedNode(cluster, target, panic, maxRequests);
@@ -95,20 +111,25 @@ final class SubsetBalancer {
 
     private static @Nullable Target pick(Selection current, NodeRequest request, Predicate<Target> hasCapacity) {
         Target sticky = current.sessions().pick(current.tierSelector(), request, hasCapacity);
-        return sticky != null ? sticky : current.tierSelector().pick(request.key(), request.attempted(), hasCapacity);
+        if (sticky != null) {
+            return sticky;
+        }
+        Target fallback = current.needsFallback(request.attempted())
+                ? current.fallback().pick(request.key(), request.attempted(), hasCapacity)
+                : null;
+        return fallback != null
+                ? fallback
+                : current.tierSelector().pick(request.key(), request.attempted(), hasCapacity);
     }
 
     boolean hasUntried(AttemptedNodes attempted) {
         Selection current = currentSelection();
-        return current != null
-                && current.tierSelector().hasUntried(attempted, current.limit().withinConfiguredLimit());
+        return current != null && current.hasUntried(attempted, current.limit().withinConfiguredLimit());
     }
 
     boolean wasAtCapacity(AttemptedNodes attempted) {
         Selection current = currentSelection();
-        return current != null
-                && current.limit().isLimited()
-                && current.tierSelector().hasUntried(attempted, target -> true);
+        return current != null && current.limit().isLimited() && current.hasUntried(attempted, target -> true);
     }
 
     boolean isPinnedTo(NodeRequest request, Target pinned) {
@@ -155,12 +176,18 @@ final class SubsetBalancer {
         long now = context.nanoClock().getAsLong();
         Candidates candidates = Candidates.of(subset, starts.applyWeights(available, balancing.slowStart(), now));
         logPanicChange(candidates.panic(), cached != null && cached.panic(), subset);
+        List<Target> spares = Candidates.availableTargets(subset.fallbackSpares(), ejected);
+        Candidates fallback = Candidates.ofSpares(subset, spares);
+        boolean sparesFirst = !spares.isEmpty()
+                && (available.isEmpty() || (allEjected(available, ejected) && !allEjected(spares, ejected)));
         Selection built = new Selection(
                 routed,
                 ejected,
                 candidates.panic(),
-                buildTierSelector(candidates, balancing, cached == null ? null : cached.tierSelector()),
-                StickySessions.of(cluster, balancing.stickyCookie(), available),
+                buildTierSelector(
+                        sparesFirst ? fallback : candidates, balancing, cached == null ? null : cached.tierSelector()),
+                buildTierSelector(sparesFirst ? candidates : fallback, balancing, null),
+                StickySessions.of(cluster, balancing.stickyCookie(), sparesFirst ? spares : available),
                 new NodeConcurrencyLimit(
                         routed.settings().limits(),
                         ejected,
@@ -169,6 +196,10 @@ final class SubsetBalancer {
                 now + SlowStart.stepNanos(balancing.slowStart()));
         selection = built;
         return built;
+    }
+
+    private static boolean allEjected(List<Target> targets, EjectedNodes ejected) {
+        return targets.stream().map(Target::id).allMatch(ejected::contains);
     }
 
     private void logPanicChange(boolean panic, boolean before, RoutedCluster subset) {

@@ -9,12 +9,14 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Ejection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +106,11 @@ final class ClusterOutlierDetector {
         state.window.recordOutcome(kind);
         EjectedNodes current = ejectedNodesAt(now);
         Target target = routed.serving(node);
-        if (target == null || !target.healthy() || current.contains(node)) {
+        // An inactive spare sees mostly requests that fail everywhere, so it is ejected only in favor of another spare.
+        boolean ejectable = target != null
+                ? target.healthy()
+                : routed.isSpare(node) && !remainingSpares(routed, node).isEmpty();
+        if (!ejectable || current.contains(node)) {
             return false;
         }
         Ejection settings = routed.settings().ejection();
@@ -147,6 +153,13 @@ final class ClusterOutlierDetector {
                 othersPercent += failurePercent(target.id(), useLastSecond, now);
             }
         }
+        List<NodeId> spares = remainingSpares(routed, node);
+        if (others == 0) {
+            others = spares.size();
+            othersPercent = spares.stream()
+                    .mapToInt(spare -> failurePercent(spare, useLastSecond, now))
+                    .sum();
+        }
         FailureStats stats = new FailureStats(
                 last,
                 state.consecutiveFailures,
@@ -154,7 +167,28 @@ final class ClusterOutlierDetector {
                 useLastSecond ? lastSecond : state.windowCounts(now),
                 others == 0 ? 0 : othersPercent / others,
                 ejected.isHalfOpen(node));
-        return new EjectionDecider.Input(stats, earlier, routed.serving().size(), alreadyEjected, others);
+        return new EjectionDecider.Input(
+                stats, earlier, routed.serving().size(), alreadyEjected, others, !spares.isEmpty());
+    }
+
+    /** Returns the spares that would take all traffic without the node; empty if a regular node can still serve. */
+    private List<NodeId> remainingSpares(RoutedCluster routed, NodeId node) {
+        if (!routed.hasSpares()) {
+            return List.of();
+        }
+        List<NodeId> remaining = Stream.concat(routed.serving().stream(), routed.fallbackSpares().stream())
+                .filter(Target::healthy)
+                .map(Target::id)
+                .filter(other -> !other.equals(node) && !ejected.contains(other) && !isDown(routed, other))
+                .toList();
+        return remaining.stream().allMatch(routed::isSpare) ? remaining : List.of();
+    }
+
+    private boolean isDown(RoutedCluster routed, NodeId node) {
+        NodeFailureState state = failing.get(node);
+        return state != null
+                && EjectionDecider.isDown(
+                        routed.settings().ejection(), state.consecutiveFailures, state.consecutiveRefusals);
     }
 
     private int failurePercent(NodeId node, boolean useLastSecond, long now) {

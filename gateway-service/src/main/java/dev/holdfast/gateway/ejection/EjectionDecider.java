@@ -44,13 +44,18 @@ final class EjectionDecider {
      * @param serving number of serving nodes in the cluster, healthy or not
      * @param ejected number of those that are ejected, excluding this node
      * @param others number of other nodes that are healthy and not ejected
+     * @param onlySparesRemain whether another spare is available, and all other nodes are down
      */
-    record Input(FailureStats stats, int earlierEjections, int serving, int ejected, int others) {}
+    record Input(
+            FailureStats stats, int earlierEjections, int serving, int ejected, int others, boolean onlySparesRemain) {}
 
     /** Returns the ejection time, or empty if the node is not ejected. The last available node is never ejected. */
     static Optional<Duration> decide(Ejection settings, Input input) {
         boolean withinCap = (input.ejected() + 1) * 100 <= settings.maxEjectionPercent() * input.serving();
-        if (!isOutlier(settings, input.stats()) || !withinCap || input.others() == 0) {
+        // The cap protects the remaining regular nodes from overload, so it has no purpose when there are none.
+        boolean replaceable =
+                input.onlySparesRemain() ? settings.maxEjectionPercent() > 0 : withinCap && input.others() > 0;
+        if (!isOutlier(settings, input.stats()) || !replaceable) {
             return Optional.empty();
         }
         Duration duration = settings.baseEjectionTime().multipliedBy(input.earlierEjections() + 1L);
@@ -64,9 +69,11 @@ final class EjectionDecider {
     }
 
     private static boolean isDown(Ejection settings, FailureStats stats) {
-        return stats.halfOpen()
-                || stats.consecutiveFailures() >= settings.consecutiveFailures()
-                || stats.consecutiveRefusals() >= REFUSED_CONNECTIONS;
+        return stats.halfOpen() || isDown(settings, stats.consecutiveFailures(), stats.consecutiveRefusals());
+    }
+
+    static boolean isDown(Ejection settings, int consecutiveFailures, int consecutiveRefusals) {
+        return consecutiveFailures >= settings.consecutiveFailures() || consecutiveRefusals >= REFUSED_CONNECTIONS;
     }
 
     /** A cluster-wide failure is not caused by one node, and ejecting nodes would make it worse. */

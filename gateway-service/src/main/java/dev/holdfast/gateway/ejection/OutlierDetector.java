@@ -48,7 +48,9 @@ public final class OutlierDetector {
      * @return whether the node was ejected as a result
      */
     public boolean recordFailure(RoutedCluster cluster, NodeId node, FailureKind kind) {
-        return detectorFor(cluster.id()).recordFailure(cluster, node, kind, clock.instant(), nanoClock.getAsLong());
+        // A node that is known to fail requests is not given the benefit of the doubt, however little traffic it has.
+        FailureKind counted = !kind.isOutage() && cluster.isFailing(node) ? FailureKind.FAILED : kind;
+        return detectorFor(cluster.id()).recordFailure(cluster, node, counted, clock.instant(), nanoClock.getAsLong());
     }
 
     /** Resets the state of nodes that are healthy or serving again, were removed, or changed their address. */

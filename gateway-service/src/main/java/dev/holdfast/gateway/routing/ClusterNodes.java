@@ -39,19 +39,21 @@ public sealed class ClusterNodes permits RoutedCluster {
         for (FeedNode node : cluster.nodes()) {
             nodeIds.add(node.id());
             if (node.traffic().inService()) {
-                serving.put(
-                        node.id(),
-                        new Target(
-                                node.id(),
-                                node.region(),
-                                node.zone(),
-                                node.address(),
-                                Math.max(1, node.traffic().effectiveWeight()),
-                                node.traffic().takesTraffic(),
-                                tier(node),
-                                node.labels()));
+                serving.put(node.id(), target(node, node.traffic().takesTraffic()));
             }
         }
+    }
+
+    final Target target(FeedNode node, boolean healthy) {
+        return new Target(
+                node.id(),
+                node.region(),
+                node.zone(),
+                node.address(),
+                Math.max(1, node.traffic().effectiveWeight()),
+                healthy,
+                tier(node),
+                node.labels());
     }
 
     static ClusterNodes of(FeedCluster cluster) {

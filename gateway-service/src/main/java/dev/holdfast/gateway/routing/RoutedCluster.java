@@ -5,6 +5,7 @@ import static java.util.Comparator.naturalOrder;
 import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.FeedNode;
 import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.SpareRouting;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.traffic.Priority;
@@ -26,6 +27,8 @@ public final class RoutedCluster extends ClusterNodes {
 
     private final HttpRouting settings;
     private final Priority highestPriority;
+    private final SpareRouting spares;
+    private final List<Target> fallbackSpares;
 
     RoutedCluster(FeedCluster cluster, HttpRouting settings, RegionPriorities regions) {
         super(cluster, regions);
@@ -34,6 +37,12 @@ public final class RoutedCluster extends ClusterNodes {
                 .map(Route::priority)
                 .max(naturalOrder())
                 .orElse(Priority.NORMAL);
+        this.spares = cluster.spares().orElse(SpareRouting.NONE);
+        this.fallbackSpares = spares.fallback().stream()
+                .flatMap(spare ->
+                        cluster.nodes().stream().filter(node -> node.id().equals(spare)))
+                .map(node -> target(node, true))
+                .toList();
     }
 
     public HttpRouting settings() {
@@ -43,6 +52,26 @@ public final class RoutedCluster extends ClusterNodes {
     /** Returns the highest priority of any route of the cluster. */
     public Priority highestPriority() {
         return highestPriority;
+    }
+
+    /** Returns the inactive spares that may serve a request when no other node can, most preferred first. */
+    public List<Target> fallbackSpares() {
+        return fallbackSpares;
+    }
+
+    /** Returns whether any node {@link #isSpare is a spare}. */
+    public boolean hasSpares() {
+        return !spares.active().isEmpty() || !spares.fallback().isEmpty();
+    }
+
+    /** Returns whether the node is an active spare or one of the {@link #fallbackSpares}. */
+    public boolean isSpare(NodeId node) {
+        return spares.active().contains(node) || spares.fallback().contains(node);
+    }
+
+    /** Returns whether the control plane has found that the node's requests fail. */
+    public boolean isFailing(NodeId node) {
+        return spares.failing().contains(node);
     }
 
     /** Returns the region of the node, or empty if the cluster does not route to the node. */

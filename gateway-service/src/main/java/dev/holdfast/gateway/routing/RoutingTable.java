@@ -1,7 +1,9 @@
 package dev.holdfast.gateway.routing;
 
+import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.HttpRouting;
 import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.feed.SpareRouting;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -48,7 +50,10 @@ public final class RoutingTable {
     public static RoutingTable of(RoutingState state, RoutingTable previous) {
         Map<ClusterId, ClusterNodes> clusters = new HashMap<>();
         SortedMap<ClusterId, List<Route>> routes = new TreeMap<>();
-        state.clusters().forEach((id, cluster) -> {
+        boolean paused = state.globalPause().isPresent();
+        state.clusters().forEach((id, received) -> {
+            FeedCluster cluster =
+                    paused ? received.withSpares(received.spares().map(SpareRouting::withoutFallback)) : received;
             ClusterNodes cached = previous.clusters.get(id);
             clusters.put(id, cached != null && cached.cluster.equals(cluster) ? cached : ClusterNodes.of(cluster));
             if (cluster.routing() instanceof HttpRouting http) {

@@ -102,7 +102,8 @@ final class WarmUpCluster implements AutoCloseable {
         FeedCluster.Status status = new FeedCluster.Status(false, false, List.of(), Optional.empty(), Optional.empty());
         return RoutingState.EMPTY
                 .withRevision(new Revision(1))
-                .withClusters(Map.of(CLUSTER, new FeedCluster(CLUSTER, ROUTING, nodes, Set.of(), status)));
+                .withClusters(
+                        Map.of(CLUSTER, new FeedCluster(CLUSTER, ROUTING, nodes, Set.of(), Optional.empty(), status)));
     }
 
     private static FeedNode newNode(String name, int port) {

@@ -347,7 +347,8 @@ class OutlierDetectorTest {
     @Property(tries = 300)
     void neverEjectsForLongerThanTheMaximum(@ForAll @IntRange(max = 1000) int earlier) {
         assertThat(EjectionDecider.decide(
-                        Ejection.DEFAULT, new EjectionDecider.Input(FIVE_CONSECUTIVE_FAILURES, earlier, 4, 0, 3)))
+                        Ejection.DEFAULT,
+                        new EjectionDecider.Input(FIVE_CONSECUTIVE_FAILURES, earlier, 4, 0, 3, false)))
                 .hasValueSatisfying(
                         time -> assertThat(time).isBetween(Duration.ofSeconds(10), Ejection.DEFAULT.maxEjectionTime()));
     }

@@ -278,6 +278,7 @@ class RoutingTableTest {
                                 List.of(new ClusterSpares.Activation(
                                         new NodeId("n1"), Instant.EPOCH, Optional.empty())),
                                 0,
+                                List.of(),
                                 Optional.empty(),
                                 PendingSpareWork.NONE,
                                 new Revision(1)))))

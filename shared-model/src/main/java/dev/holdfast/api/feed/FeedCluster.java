@@ -15,10 +15,16 @@ import java.util.Set;
  *
  * @param nodes sorted by ID
  * @param disabledRegions the regions in which routing controls have turned off traffic to this cluster
+ * @param spares present if the cluster is N+1
  */
 @RecordBuilder
 public record FeedCluster(
-        ClusterId id, ClusterRouting routing, List<FeedNode> nodes, Set<RegionId> disabledRegions, Status status)
+        ClusterId id,
+        ClusterRouting routing,
+        List<FeedNode> nodes,
+        Set<RegionId> disabledRegions,
+        Optional<SpareRouting> spares,
+        Status status)
         implements FeedClusterBuilder.With {
 
     public FeedCluster {

@@ -1,5 +1,7 @@
 package dev.holdfast.api.gateway;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 
@@ -14,6 +16,7 @@ import java.time.Duration;
  * @param errors cumulative number of attempts with a 5xx status or no response
  * @param totalLatency cumulative response time of all attempts
  * @param latency cumulative distribution of the response times of the attempts that were not errors
+ * @param ejected whether this gateway has ejected the node
  */
 public record NodeTrafficView(
         NodeId node,
@@ -22,4 +25,23 @@ public record NodeTrafficView(
         long responses,
         long errors,
         Duration totalLatency,
-        LatencyHistogram latency) {}
+        LatencyHistogram latency,
+        Boolean ejected) {
+
+    public NodeTrafficView {
+        // Absent in responses from an older gateway.
+        ejected = requireNonNullElse(ejected, false);
+    }
+
+    /** Creates the view of a node that is not ejected. */
+    public NodeTrafficView(
+            NodeId node,
+            boolean takesTraffic,
+            int inFlight,
+            long responses,
+            long errors,
+            Duration totalLatency,
+            LatencyHistogram latency) {
+        this(node, takesTraffic, inFlight, responses, errors, totalLatency, latency, false);
+    }
+}

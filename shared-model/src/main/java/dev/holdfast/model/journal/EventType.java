@@ -114,6 +114,10 @@ public enum EventType implements JournalEventType {
     /** Fewer nodes are serving than required, and no spare is available. */
     SPARES_EXHAUSTED,
     SPARES_SUFFICIENT,
+    /** A node of an N+1 cluster counts as unavailable because its requests fail, although it passes its check. */
+    NODE_REQUESTS_FAILING,
+    /** A node no longer counts as unavailable because of failed requests. */
+    NODE_REQUESTS_CLEARED,
     /** Gateways must discard the cached responses of a cluster. */
     CACHE_PURGED,
     /** Traffic to a region, or to a cluster's nodes in a region, was enabled or disabled. */

@@ -1,6 +1,7 @@
 package dev.holdfast.model.replication;
 
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param epoch increases each time a spare is activated or released
  * @param active the spares that receive traffic, oldest activation first
  * @param shortfall the number of additional nodes that are required but for which no spare is available
+ * @param failing the nodes that count as unavailable because their requests fail, oldest first
  * @param paused present while automatic activation and release are paused
  * @param pendingWork the pending work, if webhooks activate the spares
  * @param version the revision of the last change
@@ -24,6 +26,7 @@ public record ClusterSpares(
         long epoch,
         List<Activation> active,
         int shortfall,
+        List<FailingNode> failing,
         Optional<ClusterPrimary.Pause> paused,
         PendingSpareWork pendingWork,
         Revision version)
@@ -31,6 +34,7 @@ public record ClusterSpares(
 
     public ClusterSpares {
         active = List.copyOf(active);
+        failing = List.copyOf(failing);
     }
 
     /**
@@ -42,12 +46,25 @@ public record ClusterSpares(
      */
     public record Activation(NodeId spare, Instant since, Optional<NodeId> replacedNode) {}
 
+    /**
+     * A node that passes its health check, but whose requests fail.
+     *
+     * @param node node ID
+     * @param since when the failures were recognized
+     */
+    public record FailingNode(@Identity NodeId node, Instant since) {}
+
     /** Returns the state of a cluster that has never needed a spare. */
     public static ClusterSpares none(ClusterId cluster) {
-        return new ClusterSpares(cluster, 0, List.of(), 0, Optional.empty(), PendingSpareWork.NONE, Revision.NONE);
+        return new ClusterSpares(
+                cluster, 0, List.of(), 0, List.of(), Optional.empty(), PendingSpareWork.NONE, Revision.NONE);
     }
 
     public boolean isActive(NodeId node) {
         return active.stream().anyMatch(activation -> activation.spare().equals(node));
+    }
+
+    public boolean isFailing(NodeId node) {
+        return failing.stream().anyMatch(known -> known.node().equals(node));
     }
 }

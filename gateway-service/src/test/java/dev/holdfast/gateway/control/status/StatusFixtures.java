@@ -161,6 +161,7 @@ final class StatusFixtures {
                     2,
                     List.of(new ClusterSpares.Activation(new NodeId("node-2"), HEALTHY_SINCE, replacedNode)),
                     1,
+                    List.of(),
                     Optional.empty(),
                     new PendingSpareWork(List.of(takeover), List.of(), List.of()),
                     Revision.NONE));

@@ -9,11 +9,13 @@ import dev.holdfast.api.feed.PostgresPrimary;
 import dev.holdfast.api.feed.PostgresPrimary.PrimaryAvailability;
 import dev.holdfast.api.feed.PostgresRouting;
 import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.feed.SpareRouting;
 import dev.holdfast.api.gateway.PauseStatus;
 import dev.holdfast.api.gateway.PrimaryStatus;
 import dev.holdfast.api.gateway.SparesStatus;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
@@ -30,6 +32,8 @@ import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.NodeTls;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -71,6 +75,7 @@ public final class RoutingProjection {
                 routing(stored),
                 stored.nodes().stream().map(node -> node(stored, node)).toList(),
                 stored.off(),
+                spareRouting(stored),
                 new FeedCluster.Status(
                         stored.lacksServingNode(),
                         stored.unavailable(),
@@ -175,6 +180,30 @@ public final class RoutingProjection {
                 ? "the new primary could not be verified; see the journal for details"
                 : rejection.reason();
         return new PrimaryStatus.Blocked(rejection.code(), reason, BlockedFailoverRemedies.forCode(rejection.code()));
+    }
+
+    private static Optional<SpareRouting> spareRouting(ClusterSnapshot stored) {
+        ClusterSpec settings = stored.cluster().spec();
+        if (settings.redundancy() != Redundancy.N_PLUS_ONE) {
+            return Optional.empty();
+        }
+        ClusterSpares spares =
+                stored.spares().orElse(ClusterSpares.none(stored.cluster().id()));
+        List<NodeId> ready = stored.nodes().stream()
+                .filter(node -> stored.isInactiveSpare(node)
+                        && !stored.isInDisabledRegion(node)
+                        && node.takesTraffic(settings, stored.healthOf(node.id())))
+                .sorted(Comparator.comparing((Node node) -> spares.isFailing(node.id()))
+                        .thenComparing(node -> node.failover().priority(), Comparator.reverseOrder())
+                        .thenComparing(Node::id))
+                .map(Node::id)
+                .toList();
+        // A spare with webhooks cannot serve until it has been promoted.
+        boolean mayFallBack = settings.webhooks().isEmpty() && spares.paused().isEmpty();
+        return Optional.of(new SpareRouting(
+                spares.active().stream().map(ClusterSpares.Activation::spare).collect(Collectors.toSet()),
+                mayFallBack ? ready : List.of(),
+                spares.failing().stream().map(ClusterSpares.FailingNode::node).collect(Collectors.toSet())));
     }
 
     private static Optional<SparesStatus> sparesStatus(ClusterSnapshot stored) {

@@ -187,6 +187,7 @@ abstract class ClusterPrimaryContract extends ImportContract {
                     1,
                     List.of(new ClusterSpares.Activation(NODE_2, SOME_TIME, Optional.of(NODE_1))),
                     2,
+                    List.of(new ClusterSpares.FailingNode(NODE_1, SOME_TIME)),
                     Optional.of(new ClusterPrimary.Pause("me", "network work", SOME_TIME)),
                     new PendingSpareWork(
                             List.of(new PendingSpareWork.Takeover(

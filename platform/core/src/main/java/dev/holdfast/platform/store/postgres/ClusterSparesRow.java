@@ -30,6 +30,9 @@ class ClusterSparesRow extends WritableRow<String> {
     int shortfall;
 
     @ColumnTransformer(write = "cast(? as jsonb)")
+    String failing;
+
+    @ColumnTransformer(write = "cast(? as jsonb)")
     @Nullable
     String paused;
 
@@ -51,6 +54,10 @@ class ClusterSparesRow extends WritableRow<String> {
                 spares.active().toArray(ClusterSpares.Activation[]::new),
                 ClusterSpares.Activation[].class);
         this.shortfall = spares.shortfall();
+        this.failing = ColumnCodec.rewrite(
+                stored.map(row -> row.failing),
+                spares.failing().toArray(ClusterSpares.FailingNode[]::new),
+                ClusterSpares.FailingNode[].class);
         this.paused = spares.paused()
                 .map(pause -> ColumnCodec.rewrite(stored.map(row -> row.paused), pause, ClusterPrimary.Pause.class))
                 .orElse(null);
@@ -70,6 +77,7 @@ class ClusterSparesRow extends WritableRow<String> {
                 epoch,
                 List.of(ColumnCodec.read(active, ClusterSpares.Activation[].class)),
                 shortfall,
+                List.of(ColumnCodec.read(failing, ClusterSpares.FailingNode[].class)),
                 Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
                 ColumnCodec.read(pendingWork, PendingSpareWork.class),
                 new Revision(version));

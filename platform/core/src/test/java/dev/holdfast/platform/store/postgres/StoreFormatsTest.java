@@ -38,14 +38,24 @@ class StoreFormatsTest {
         StoredFormat.verify(
                 "failover",
                 Map.of(
-                        "cluster_primary.record", PrimaryRecord.class,
-                        "cluster_primary.paused", ClusterPrimary.Pause.class,
-                        "cluster_primary.scheduled", ScheduledSwitchover.class,
-                        "cluster_primary.hooks", HookRuns.class,
-                        "cluster_spares.active", ClusterSpares.Activation[].class,
-                        "cluster_spares.paused", ClusterPrimary.Pause.class,
-                        "cluster_spares.pending_work", PendingSpareWork.class,
-                        "failover_pause.pause", ClusterPrimary.Pause.class));
+                        "cluster_primary.record",
+                        PrimaryRecord.class,
+                        "cluster_primary.paused",
+                        ClusterPrimary.Pause.class,
+                        "cluster_primary.scheduled",
+                        ScheduledSwitchover.class,
+                        "cluster_primary.hooks",
+                        HookRuns.class,
+                        "cluster_spares.active",
+                        ClusterSpares.Activation[].class,
+                        "cluster_spares.failing",
+                        ClusterSpares.FailingNode[].class,
+                        "cluster_spares.paused",
+                        ClusterPrimary.Pause.class,
+                        "cluster_spares.pending_work",
+                        PendingSpareWork.class,
+                        "failover_pause.pause",
+                        ClusterPrimary.Pause.class));
     }
 
     @Test

@@ -75,6 +75,7 @@ class UnknownFieldsIT {
             new Column("cluster_primary", "scheduled", ScheduledSwitchover.class),
             new Column("cluster_primary", "hooks", HookRuns.class),
             new Column("cluster_spares", "active", ClusterSpares.Activation[].class),
+            new Column("cluster_spares", "failing", ClusterSpares.FailingNode[].class),
             new Column("cluster_spares", "paused", ClusterPrimary.Pause.class),
             new Column("cluster_spares", "pending_work", PendingSpareWork.class),
             new Column("routing_control", "control", RoutingControl.class),
@@ -127,6 +128,7 @@ class UnknownFieldsIT {
                 Revision.NONE));
         change.put(ClusterSpares.none(SHOP)
                 .withActive(List.of(new ClusterSpares.Activation(NODE, SOME_TIME, Optional.empty())))
+                .withFailing(List.of(new ClusterSpares.FailingNode(NODE, SOME_TIME)))
                 .withPaused(pause));
         change.putRoutingControls(List.of(StoreFixtures.disabledControl("eu")));
         change.put(Note.TYPE, new Note("first", Revision.NONE));

@@ -1,0 +1,161 @@
+package dev.holdfast.failover.spare;
+
+import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.RoutedClusterSpec;
+import dev.holdfast.platform.client.CallFailures;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/**
+ * Polls the gateways for the outcomes of the requests to the nodes of one cluster. A gateway that does not respond
+ * contributes nothing. Never blocks the caller. Calls must not overlap.
+ */
+final class RequestMonitor {
+
+    private static final Logger log = LoggerFactory.getLogger(RequestMonitor.class);
+
+    static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final Supplier<Map<String, GatewayTrafficApi>> gateways;
+    private final Executor executor;
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+    private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
+
+    /** The responses since the last sample, by gateway. */
+    private final Map<String, List<NodeTrafficView>> received = new ConcurrentHashMap<>();
+
+    private final Map<String, Map<NodeId, NodeTrafficView>> previous = new HashMap<>();
+    private Map<NodeId, RequestHistory> histories = Map.of();
+    private Set<NodeId> routed = Set.of();
+    private Instant nextSample = Instant.MIN;
+
+    /** The traffic from one gateway to one node in one interval. */
+    private record Traffic(long responses, long errors, boolean ejected) {}
+
+    /** @param gateways supplies the current gateways by address */
+    RequestMonitor(Supplier<Map<String, GatewayTrafficApi>> gateways, Executor executor) {
+        this.gateways = gateways;
+        this.executor = executor;
+    }
+
+    Map<NodeId, RequestHistory> histories() {
+        return histories;
+    }
+
+    /** Adds a sample and polls again, at most once per {@link #INTERVAL}. */
+    void tick(ClusterSnapshot cluster, Instant now) {
+        if (now.isBefore(nextSample)) {
+            return;
+        }
+        nextSample = now.plus(INTERVAL);
+        Map<String, GatewayTrafficApi> current = gateways.get();
+        addSamples(cluster, takeTraffic(), now);
+        previous.keySet().retainAll(current.keySet());
+        unreachable.retainAll(current.keySet());
+        current.forEach((address, gateway) -> {
+            if (inFlight.add(address)) {
+                executor.execute(() -> poll(cluster.cluster().id(), address, gateway));
+            }
+        });
+    }
+
+    private void poll(ClusterId cluster, String address, GatewayTrafficApi gateway) {
+        try {
+            received.put(address, gateway.nodes(cluster));
+            unreachable.remove(address);
+        } catch (RestClientException e) {
+            if (unreachable.add(address)) {
+                log.warn(
+                        "{}: gateway {} does not report its failed requests: {}",
+                        cluster,
+                        address,
+                        CallFailures.describe(e));
+            }
+        } finally {
+            inFlight.remove(address);
+        }
+    }
+
+    /** Returns the traffic since the previous response of each gateway, without the gateways that had none. */
+    private Map<NodeId, List<Traffic>> takeTraffic() {
+        Map<NodeId, List<Traffic>> traffic = new HashMap<>();
+        for (String address : List.copyOf(received.keySet())) {
+            Map<NodeId, NodeTrafficView> before = previous.getOrDefault(address, Map.of());
+            Map<NodeId, NodeTrafficView> latest = Objects.requireNonNull(received.remove(address)).stream()
+                    .collect(Collectors.toMap(NodeTrafficView::node, Function.identity()));
+            previous.put(address, latest);
+            latest.forEach((node, view) -> {
+                NodeTrafficView start = before.getOrDefault(node, view);
+                // The counters start again when a gateway restarts.
+                boolean counted = view.responses() > start.responses() && view.errors() >= start.errors();
+                if (counted || view.ejected()) {
+                    traffic.computeIfAbsent(node, _ -> new ArrayList<>())
+                            .add(
+                                    counted
+                                            ? new Traffic(
+                                                    view.responses() - start.responses(),
+                                                    view.errors() - start.errors(),
+                                                    view.ejected())
+                                            : new Traffic(0, 0, true));
+                }
+            });
+        }
+        return traffic;
+    }
+
+    private void addSamples(ClusterSnapshot cluster, Map<NodeId, List<Traffic>> traffic, Instant now) {
+        int failurePercent = cluster.cluster()
+                .spec()
+                .as(RoutedClusterSpec.class)
+                .orElseThrow()
+                .ejection()
+                .failurePercent();
+        Set<NodeId> nowRouted = cluster.nodes().stream()
+                .filter(cluster::takesTraffic)
+                .map(Node::id)
+                .collect(Collectors.toSet());
+        Map<NodeId, RequestHistory> updated = new HashMap<>();
+        for (Node node : cluster.nodes()) {
+            NodeId id = node.id();
+            // What a node did while it was unhealthy or an inactive spare says little about it in service.
+            if (routed.contains(id) == nowRouted.contains(id)) {
+                RequestHistory history = histories.getOrDefault(id, RequestHistory.EMPTY);
+                List<Traffic> byGateway = traffic.get(id);
+                updated.put(
+                        id,
+                        byGateway == null
+                                ? history
+                                : history.with(new RequestHistory.Sample(now, hasFailed(byGateway, failurePercent))));
+            }
+        }
+        routed = nowRouted;
+        histories = Map.copyOf(updated);
+    }
+
+    /** An ejected node has no requests that could fail. An ejection by a minority may be a fault of those gateways. */
+    private static boolean hasFailed(List<Traffic> byGateway, int failurePercent) {
+        long ejections = byGateway.stream().filter(Traffic::ejected).count();
+        long responses = byGateway.stream().mapToLong(Traffic::responses).sum();
+        long errors = byGateway.stream().mapToLong(Traffic::errors).sum();
+        return failurePercent > 0 && (2 * ejections > byGateway.size() || 100 * errors >= failurePercent * responses);
+    }
+}
