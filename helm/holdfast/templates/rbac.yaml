@@ -45,7 +45,7 @@ rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
   {{- if $kubernetes.deployments }}
   {{- $verbs := "[get, list, create, patch, delete]" }}
-  - {apiGroups: [""], resources: [pods], verbs: [list, patch]}
+  - {apiGroups: [""], resources: [pods], verbs: [list, patch, delete]}
   - {apiGroups: [""], resources: [services], verbs: {{ $verbs }}}
   - {apiGroups: [apps], resources: [deployments], verbs: {{ $verbs }}}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: {{ $verbs }}}

@@ -11,6 +11,7 @@ import dev.holdfast.api.host.InstanceReport.State;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.secret.Secret;
@@ -139,6 +140,11 @@ class HostAgentIT {
                         "holdfast_agent_instances{state=\"running\"} 1.0",
                         "holdfast_agent_instance_restarts_total 0.0");
         assertThat(context.getBeanNamesForType(PostgresEngine.class)).isEmpty();
+        assertThat(api.instances().getFirst().port().map(InstanceReport.Port::state))
+                .contains(PortState.NOT_LISTENING);
+
+        api.restart(ID, 0);
+        Awaitility.await().atMost(TIMEOUT).until(() -> api.output(ID, 10).equals(List.of("ready", "ready")));
 
         Awaitility.await().atMost(TIMEOUT).until(() -> api.terminate(ID).state() == State.TERMINATED);
     }

@@ -19,6 +19,7 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -75,6 +76,15 @@ class InstanceController {
                     + " Responds immediately; repeat the request until the state is TERMINATED.")
     InstanceReport terminate(@PathVariable NodeId id) {
         return instanceManager.terminate(id);
+    }
+
+    @PostMapping("/{id}/restart")
+    @Operation(
+            summary = "Restart an instance",
+            description = "Sends SIGTERM to its processes, and SIGKILL after the spec's stopTimeout."
+                    + " Has no effect unless the instance is running and has exactly this number of restarts.")
+    InstanceReport restart(@PathVariable NodeId id, @RequestParam @Min(0) int restarts) {
+        return instanceManager.restart(id, restarts);
     }
 
     @GetMapping("/{id}/output")

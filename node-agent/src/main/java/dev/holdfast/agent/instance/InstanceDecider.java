@@ -65,7 +65,12 @@ final class InstanceDecider {
     private static Step decideStart(Input input) {
         return switch (input.attempt()) {
             case NONE -> input.backoffElapsed() ? (input.fetched() ? Step.START : Step.FETCH) : Step.NOTHING;
-            case FETCHING, RUNNING -> Step.NOTHING;
+            case FETCHING -> Step.NOTHING;
+            // SIGTERM was sent if a restart was requested.
+            case RUNNING ->
+                input.sinceSigterm()
+                        .map(elapsed -> killAfterTimeout(elapsed, input))
+                        .orElse(Step.NOTHING);
             // They may hold the port that the next process needs.
             case ORPHANS_REMAIN -> Step.KILL;
             case FAILED -> Step.BACK_OFF;
@@ -77,9 +82,13 @@ final class InstanceDecider {
             case NONE, FETCHING, FAILED -> Step.MARK_TERMINATED;
             case RUNNING, ORPHANS_REMAIN ->
                 input.sinceSigterm()
-                        .map(elapsed -> elapsed.compareTo(input.stopTimeout()) < 0 ? Step.NOTHING : Step.KILL)
+                        .map(elapsed -> killAfterTimeout(elapsed, input))
                         .orElse(Step.TERMINATE);
         };
+    }
+
+    private static Step killAfterTimeout(Duration sinceSigterm, Input input) {
+        return sinceSigterm.compareTo(input.stopTimeout()) < 0 ? Step.NOTHING : Step.KILL;
     }
 
     /** Returns the delay before the next attempt, which doubles with each consecutive failure. */

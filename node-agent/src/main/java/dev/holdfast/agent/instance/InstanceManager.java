@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -100,6 +101,13 @@ public final class InstanceManager implements AutoCloseable {
         return instance.reconcile();
     }
 
+    /** Restarts the process if it is running and has had exactly this number of restarts. */
+    InstanceReport restart(NodeId id, int restarts) {
+        SupervisedInstance instance = require(id);
+        instance.restart(restarts);
+        return instance.report();
+    }
+
     private SupervisedInstance create(NodeId id, InitialState initialState) {
         InstanceDirectory instanceDirectory = new InstanceDirectory(directory.resolve(id.value()));
         try {
@@ -119,25 +127,33 @@ public final class InstanceManager implements AutoCloseable {
     /** Returns the reports of all instances, sorted by ID. */
     List<InstanceReport> reports() {
         Map<Long, List<ProcessHandle>> all = ProcessGroup.membersByGroup();
+        Optional<ListeningSockets> sockets = ListeningSockets.read();
         return instances.values().stream()
-                .map(instance -> instance.report().withCpu(instance.cpuTime(all)))
+                .map(instance -> instance.report()
+                        .withCpu(instance.cpuTime(all))
+                        .withPort(sockets.flatMap(instance::inspectPort)))
                 .sorted(Comparator.comparing(InstanceReport::id))
                 .toList();
     }
 
     /** Returns the last lines of the instance's output, oldest first. */
     List<String> tailOutput(NodeId id, int lines) {
+        SupervisedInstance instance = require(id);
+        try {
+            return instance.directory().lastLines(lines);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the output of instance " + id, e);
+        }
+    }
+
+    private SupervisedInstance require(NodeId id) {
         SupervisedInstance instance = instances.get(id);
         if (instance == null) {
             throw new ProblemException(
                     ProblemCode.NODE_NOT_FOUND,
                     "Instance " + id + " has not existed on this host within the last day.");
         }
-        try {
-            return instance.directory().lastLines(lines);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the output of instance " + id, e);
-        }
+        return instance;
     }
 
     public long count(State state) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The processes of an instance since its last start. Times are monotonic clock readings in nanoseconds. */
 final class InstanceProcesses {
@@ -61,6 +62,13 @@ final class InstanceProcesses {
         return all.getOrDefault(group.leader(), List.of()).stream()
                 .flatMap(member -> member.info().totalCpuDuration().stream())
                 .reduce(Duration::plus);
+    }
+
+    /** Returns the members of the process group, and the descendants that have left it. */
+    List<ProcessHandle> withDescendants() {
+        Stream<ProcessHandle> descendants = ProcessHandle.of(group.leader()).filter(_ -> group.hasLiveLeader()).stream()
+                .flatMap(ProcessHandle::descendants);
+        return Stream.concat(group.members().stream(), descendants).distinct().toList();
     }
 
     void kill() {

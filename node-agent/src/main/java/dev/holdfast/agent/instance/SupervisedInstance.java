@@ -12,6 +12,7 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +38,7 @@ final class SupervisedInstance {
     private final InstanceContext context;
     private final Optional<InstanceSpec> spec;
 
+    private final Optional<PortMonitor> port;
     private Optional<Instant> terminationRequestedAt;
     private boolean detached;
     private Optional<Future<Path>> download = Optional.empty();
@@ -56,6 +58,7 @@ final class SupervisedInstance {
         this.directory = directory;
         this.context = context;
         this.spec = directory.spec();
+        this.port = spec.map(known -> new PortMonitor(known.port()));
         this.terminationRequestedAt = directory.terminationRequestedAt();
         this.processes = running.map(start -> new InstanceProcesses(start.processes(), Optional.empty(), now));
         this.starts = last.map(StartRecord::number).orElse(0);
@@ -122,6 +125,24 @@ final class SupervisedInstance {
             terminationRequestedAt = Optional.of(context.clock().instant());
             transitionTo(State.TERMINATING, Optional.empty());
         }
+    }
+
+    /** Asks a running process to stop, unless it has been restarted since. Later reconciliations start it again. */
+    synchronized void restart(int expectedRestarts) {
+        long now = context.nanoClock().getAsLong();
+        if (report.state() == State.RUNNING && restarts == expectedRestarts) {
+            processes.filter(running -> running.timeSinceSigterm(now).isEmpty()).ifPresent(running -> {
+                log.info("Instance {}: restarting on request", directory.id());
+                running.terminate(now);
+            });
+        }
+    }
+
+    /** Returns who holds its port, or empty if it has no spec. */
+    synchronized Optional<InstanceReport.Port> inspectPort(ListeningSockets sockets) {
+        Optional<InstanceProcesses> current = processes.filter(_ -> report.state() != State.TERMINATED);
+        return port.map(
+                monitor -> monitor.inspect(sockets, current, context.nanoClock().getAsLong()));
     }
 
     /** Stops supervising. The processes keep running, and the next agent process adopts them. */
@@ -212,8 +233,12 @@ final class SupervisedInstance {
                 context.restarts().increment();
             }
             starts++;
+            port.orElseThrow().recordStart();
             transitionTo(State.RUNNING, Optional.empty());
         } catch (IOException e) {
+            if (e.getCause() instanceof BindException) {
+                port.orElseThrow().recordBindFailure(context.nanoClock().getAsLong());
+            }
             backOff(State.RESTARTING, "cannot start the process: " + e.getMessage());
         }
     }
@@ -222,14 +247,23 @@ final class SupervisedInstance {
         if (processes.isPresent()) {
             failures = processes.get().hasRunFor(BACKOFF_RESET_AFTER, now) ? 0 : failures;
             String exit = describeExit(processes.get());
+            restarts += hasLostPort(processes.get()) ? 0 : 1;
             processes = Optional.empty();
-            restarts++;
             backOff(State.RESTARTING, exit);
         } else {
             String reason = download.map(this::describeFailure).orElse("");
             download = Optional.empty();
             backOff(State.FETCHING, reason);
         }
+    }
+
+    /**
+     * Returns whether the process failed because another one took its port first. A process that exits with status 0
+     * has more likely left a daemon behind, which is a fault of the release.
+     */
+    private boolean hasLostPort(InstanceProcesses exited) {
+        return !exited.exitStatus().equals(Optional.of(0))
+                && port.filter(PortMonitor::hasOtherListener).isPresent();
     }
 
     private String describeExit(InstanceProcesses exited) {

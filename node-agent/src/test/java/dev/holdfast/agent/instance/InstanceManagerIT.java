@@ -14,17 +14,22 @@ import dev.holdfast.agent.process.ProcessGroup;
 import dev.holdfast.agent.process.ProcessStat;
 import dev.holdfast.agent.process.UnprivilegedUser;
 import dev.holdfast.api.host.InstanceReport;
+import dev.holdfast.api.host.InstanceReport.Port;
 import dev.holdfast.api.host.InstanceReport.State;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.deployment.Artifact;
+import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -33,11 +38,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
@@ -59,6 +66,14 @@ class InstanceManagerIT {
 
     /** Prints its PID and runs until it is terminated. */
     private static final String SERVER = "echo $$\nexec sleep 1000\n";
+
+    /** Listens on the port, prints its PID and runs until it is terminated. Fails if the port is in use. */
+    private static final String LISTEN = """
+        perl -MIO::Socket::INET -e '$| = 1;
+          $socket = IO::Socket::INET->new(LocalPort => $ENV{PORT}, Listen => 1, ReuseAddr => 1) or die;
+          print "$$\\n"; sleep 1000'""";
+
+    private static final String AWAIT_SIGNAL_FILE = "echo $$; until [ -e go ]; do sleep 0.05; done; ";
 
     @TempDir
     private Path directory;
@@ -185,7 +200,7 @@ class InstanceManagerIT {
         ProcessHandle process = process(1);
         assertThat(output(2).getFirst()).isEqualTo("shop-1 eu:" + port + " {else} " + port + " hello");
         assertThat(report().cpu()).isPresent();
-        assertThat(report().withCpu(Optional.empty()))
+        assertThat(report().withCpu(Optional.empty()).withPort(Optional.empty()))
                 .isEqualTo(new InstanceReport(ID, State.RUNNING, report().since(), 0, Optional.empty()));
         assertThat(agent.tailOutput(ID, 1)).containsExactly(Long.toString(process.pid()));
 
@@ -404,6 +419,105 @@ class InstanceManagerIT {
         assertThat(await(State.RUNNING).restarts()).isZero();
     }
 
+    private InstanceReport await(PortState state) {
+        AtomicReference<InstanceReport> last = new AtomicReference<>(report());
+        await(
+                "the port is " + state,
+                () -> last.updateAndGet(_ -> report()).port().equals(Optional.of(new Port(port, state))));
+        return Objects.requireNonNull(last.get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exec ", "", "setsid "})
+    void recognizesListenerOfProcessOrDescendant(String launcher) throws IOException {
+        agent.run(ID, spec(launcher + LISTEN + "\nexit 1\n"));
+        ProcessHandle listener = process(0);
+        try {
+            assertThat(report().port()).contains(new Port(port, PortState.LISTENING));
+
+            agent = startAgent();
+            assertThat(report().port()).contains(new Port(port, PortState.LISTENING));
+        } finally {
+            listener.destroyForcibly();
+        }
+        await(PortState.NOT_LISTENING);
+        assertThat(await(State.RESTARTING).restarts()).isEqualTo(1);
+    }
+
+    @Test
+    void reportsOccupiedPortUntilItIsFreeEvenAfterTermination() throws IOException {
+        try (ServerSocket _ = new ServerSocket(port)) {
+            agent.run(ID, spec(LISTEN));
+            await(State.RESTARTING);
+            assertThat(await(PortState.OCCUPIED).restarts()).isZero();
+
+            agent.terminate(ID);
+            advanceClock(Duration.ofHours(1));
+            assertThat(await(PortState.OCCUPIED).state()).isEqualTo(State.TERMINATED);
+        }
+        await(PortState.NOT_LISTENING);
+    }
+
+    @Test
+    void reportsPortThatIsHeldWithoutListening() throws IOException {
+        try (Socket client = new Socket()) {
+            client.setReuseAddress(false);
+            client.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            agent.run(ID, spec(LISTEN));
+            await(PortState.OCCUPIED);
+        }
+        advanceClock(Duration.ofSeconds(1));
+        await(PortState.LISTENING);
+    }
+
+    @Test
+    void detectsServerThatTakesThePortDuringStartup() throws IOException {
+        agent.run(ID, spec(AWAIT_SIGNAL_FILE + LISTEN));
+        process(0);
+        assertThat(report().port()).contains(new Port(port, PortState.NOT_LISTENING));
+
+        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(await(PortState.OCCUPIED).state()).isEqualTo(State.RUNNING);
+
+            Files.createFile(directory.resolve("instances/shop-1/home/go"));
+            assertThat(await(State.RESTARTING).restarts()).isZero();
+        }
+    }
+
+    @Test
+    void detectsServerThatTakesThePortDuringBackoff() throws IOException {
+        agent.run(ID, spec("exec " + LISTEN));
+        await(PortState.LISTENING);
+        process(0).destroyForcibly();
+        await(State.RESTARTING);
+
+        try (ServerSocket _ = new ServerSocket(port)) {
+            assertThat(await(PortState.OCCUPIED).restarts()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void restartsHungProcessOncePerRequest() {
+        agent.run(ID, spec("trap '' TERM\n" + SERVER));
+        ProcessHandle hung = process(0);
+
+        agent.restart(ID, 0);
+        advanceClock(STOP_TIMEOUT.minusMillis(1));
+        agent.restart(ID, 0);
+        agent.reconcile();
+        assertThat(hung.isAlive()).isTrue();
+        advanceClock(Duration.ofMillis(1));
+        assertThat(await(State.RESTARTING).restarts()).isEqualTo(1);
+
+        advanceClock(Duration.ofSeconds(1));
+        ProcessHandle next = process(1);
+        agent.restart(ID, 0);
+        advanceClock(STOP_TIMEOUT);
+        agent.reconcile();
+        assertThat(report().state()).isEqualTo(State.RUNNING);
+        assertThat(next.isAlive()).isTrue();
+    }
+
     @Test
     void reportsMissingExecutable() {
         agent.run(ID, spec(files.serve("/shop.sh", ""), List.of("/no-such-program", "{artifact}")));
@@ -496,9 +610,10 @@ class InstanceManagerIT {
         runAs = Optional.of("daemon");
         agent = startAgent();
 
-        agent.run(ID, spec("id -un\ntouch mine && echo it may write\nexec sleep 1000\n"));
+        agent.run(ID, spec("id -un\ntouch mine && echo it may write\nexec " + LISTEN + " >/dev/null"));
 
         assertThat(output(2)).containsExactly("daemon", "it may write");
+        await(PortState.LISTENING);
         runAs = Optional.of("nobody-of-that-name");
         assertThatThrownBy(this::startAgent)
                 .hasMessageContaining("must name an existing user (got nobody-of-that-name)");

@@ -4,17 +4,21 @@ import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.CallHeaders;
+import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -64,6 +68,7 @@ final class HostDeployer {
         /** Empty while the agent does not respond. */
         private volatile Map<NodeId, InstanceReport> reports = Map.of();
 
+        private volatile Set<Integer> occupiedPorts = Set.of();
         private volatile Map<NodeId, CpuSample> cpu = Map.of();
         private volatile boolean inFlight;
         private volatile String error = "";
@@ -90,24 +95,28 @@ final class HostDeployer {
         }
     }
 
-    /** Starts reconciling each listed host that has no request in flight, and discards the state of all other hosts. */
-    void submit(Collection<DesiredInstances> desired) {
+    /**
+     * Starts reconciling each listed host that has no request in flight, and discards the state of all other hosts.
+     *
+     * @param restarts see {@link WorkloadSnapshot#pendingRestarts}
+     */
+    void submit(Collection<DesiredInstances> desired, Map<NodeId, Integer> restarts) {
         hosts.keySet().retainAll(desired.stream().map(each -> each.host().id()).collect(Collectors.toSet()));
         for (DesiredInstances each : desired) {
             HostState host = hosts.computeIfAbsent(each.host().id(), id -> new HostState(nanoClock.getAsLong()));
             if (!host.inFlight) {
                 host.inFlight = true;
-                executor.execute(() -> submit(each, host));
+                executor.execute(() -> submit(each, restarts, host));
             }
         }
     }
 
-    private void submit(DesiredInstances desired, HostState host) {
+    private void submit(DesiredInstances desired, Map<NodeId, Integer> restarts, HostState host) {
         try {
             host.stopped = CallHeaders.with(
                     Map.of(HostApi.HOST_HEADER, desired.host().id().value()),
                     () -> reconcileHost(
-                            desired, host, agents.apply(desired.host().agent())));
+                            desired, restarts, host, agents.apply(desired.host().agent())));
             host.lastResponseNanos = nanoClock.getAsLong();
             logOnChange(desired.host(), host, "");
         } catch (RestClientException e) {
@@ -119,9 +128,16 @@ final class HostDeployer {
     }
 
     /** Returns the instances that have stopped. */
-    private Set<NodeId> reconcileHost(DesiredInstances desired, HostState host, HostApi agent) {
+    private Set<NodeId> reconcileHost(
+            DesiredInstances desired, Map<NodeId, Integer> restarts, HostState host, HostApi agent) {
         Map<NodeId, InstanceReport> reports = new HashMap<>();
         agent.instances().forEach(report -> reports.put(report.id(), report));
+        // The agent remembers terminated instances, and thus the ports that were tried in vain.
+        host.occupiedPorts = reports.values().stream()
+                .flatMap(report -> report.port().stream())
+                .filter(port -> port.state() == PortState.OCCUPIED)
+                .map(InstanceReport.Port::number)
+                .collect(Collectors.toUnmodifiableSet());
         host.reports = Map.copyOf(reports);
         host.cpu = cpuUsage(reports.values(), host.cpu);
         Set<NodeId> stopped = new HashSet<>();
@@ -131,6 +147,8 @@ final class HostDeployer {
                 trySend(desired.host(), id, () -> agent.run(id, command));
             } else if (report.state() == InstanceReport.State.TERMINATED) {
                 stopped.add(id);
+            } else if (Objects.equals(restarts.get(id), report.restarts())) {
+                trySend(desired.host(), id, () -> agent.restart(id, report.restarts()));
             }
         });
         for (NodeId id : desired.stop()) {
@@ -200,14 +218,19 @@ final class HostDeployer {
         return hosts.values().stream().flatMap(host -> host.stopped.stream()).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns how often the process of each instance has exited unexpectedly. Omits hosts that do not respond. */
-    Map<NodeId, Integer> restarts(Collection<Instance> instances) {
-        Map<NodeId, Integer> restarts = new HashMap<>();
-        for (Instance instance : instances) {
-            Optional.ofNullable(hosts.get(instance.host()))
-                    .map(host -> host.reports.get(instance.node()))
-                    .ifPresent(report -> restarts.put(instance.node(), report.restarts()));
-        }
-        return restarts;
+    /** Returns the latest reports on these instances. Omits those on hosts that do not respond. */
+    List<InstanceReport> reports(Collection<Instance> instances) {
+        return instances.stream()
+                .flatMap(instance ->
+                        Optional.ofNullable(hosts.get(instance.host()))
+                                .map(host -> host.reports.get(instance.node()))
+                                .stream())
+                .toList();
+    }
+
+    /** Returns the ports that each host last reported as held by other processes. */
+    Map<HostId, Set<Integer>> occupiedPorts() {
+        return hosts.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, host -> host.getValue().occupiedPorts));
     }
 }

@@ -8,16 +8,20 @@ import dev.holdfast.region.deployment.decision.WorkloadDecider;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Persists one workload decision and records a journal event that describes it. */
 final class WorkloadDecisionWriter {
@@ -44,6 +48,7 @@ final class WorkloadDecisionWriter {
                 .map(RegionResources.POD_SET::idOf)
                 .toList());
         change.putResources(RegionResources.POD_SET, decision.pods());
+        change.putResources(RegionResources.FORCED_RESTART, decision.restarts());
         decision.deployment().ifPresent(deployment -> change.put(RegionResources.DEPLOYMENT, deployment));
         return entry.message();
     }
@@ -84,9 +89,16 @@ final class WorkloadDecisionWriter {
                 }
             });
         });
-        describeInstances(Instance.State.RUNNING, "are starting", parts);
-        describeInstances(Instance.State.DRAINING, "are draining", parts);
-        describeInstances(Instance.State.STOPPING, "are stopping", parts);
+        decision.restarts().forEach(restart -> parts.add(describe(restart)));
+        decision.instances().stream()
+                .filter(instance -> instance.state() == Instance.State.DRAINING
+                        && snapshot.observed().processes().hasPortConflict(instance))
+                .forEach(instance -> parts.add("removing %s because another process holds port %d of host %s"
+                        .formatted(instance.node(), instance.port(), instance.host())));
+        describeInstances(each -> each.state() == Instance.State.RUNNING && each.unverified(), "are starting", parts);
+        describeInstances(each -> each.state() == Instance.State.RUNNING && !each.unverified(), "are listening", parts);
+        describeInstances(each -> each.state() == Instance.State.DRAINING, "are draining", parts);
+        describeInstances(each -> each.state() == Instance.State.STOPPING, "are stopping", parts);
         if (!decision.deletedInstances().isEmpty()) {
             parts.add(decision.deletedInstances().size() + " instances have stopped");
         }
@@ -119,10 +131,21 @@ final class WorkloadDecisionWriter {
         };
     }
 
-    private void describeInstances(Instance.State state, String verb, List<String> parts) {
-        long count = decision.instances().stream()
-                .filter(instance -> instance.state() == state)
-                .count();
+    private String describe(ForcedRestart restart) {
+        Instant unhealthySince = snapshot.clusterSnapshot()
+                .flatMap(cluster -> cluster.healthOf(restart.node()))
+                .orElseThrow()
+                .since();
+        return "restarting %s, which has been unhealthy for %d s (attempt %d in region %s)"
+                .formatted(
+                        restart.node(),
+                        Duration.between(unhealthySince, restart.at()).toSeconds(),
+                        restart.attempt(),
+                        restart.region());
+    }
+
+    private void describeInstances(Predicate<Instance> matches, String verb, List<String> parts) {
+        long count = decision.instances().stream().filter(matches).count();
         if (count > 0) {
             parts.add(count + " instances " + verb);
         }
@@ -140,6 +163,7 @@ final class WorkloadDecisionWriter {
                 .forEach(instance -> details.put(
                         "instance." + instance.node(),
                         instance.state() + " on " + instance.host() + ":" + instance.port()));
+        decision.restarts().forEach(restart -> details.put("restart." + restart.node(), restart.attempt()));
         return details;
     }
 }

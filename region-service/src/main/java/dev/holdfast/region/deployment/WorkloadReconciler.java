@@ -1,6 +1,8 @@
 package dev.holdfast.region.deployment;
 
+import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.reconciler.Controller;
@@ -11,12 +13,16 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.region.deployment.WorkloadInventory.Workload;
+import dev.holdfast.region.deployment.decision.ObservedProcesses;
+import dev.holdfast.region.deployment.decision.ObservedProcesses.RunningProcess;
 import dev.holdfast.region.deployment.decision.WorkloadDecider;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot.ObservedWorkload;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
+import dev.holdfast.region.deployment.kubernetes.PodState;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.status.CurrentHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -160,8 +166,8 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
             case InventoryKey _ -> {
                 // Observations would be stale by the time this replica needs them again.
                 loaded = null;
-                hosts.submit(List.of());
-                kubernetes.submit(List.of(), () -> false);
+                hosts.submit(List.of(), Map.of());
+                kubernetes.submit(List.of(), Map.of(), () -> false);
                 gateways.poll(List.of());
             }
         }
@@ -180,14 +186,19 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
         loaded = null;
         if (before.isEmpty()) {
             // Polling has paused, and that time must not count toward the loss of a host.
-            hosts.submit(List.of());
+            hosts.submit(List.of(), Map.of());
         }
         WorkloadInventory inventory = before.filter(last -> last.changes() == current)
                 .map(Loaded::inventory)
                 .orElseGet(() -> reload(before.map(Loaded::inventory)));
         loaded = new Loaded(inventory, current, context.lease().fencingToken(), context.now());
-        hosts.submit(inventory.workloads().isEmpty() ? List.of() : inventory.hosts());
-        kubernetes.submit(inventory.pods(), () -> controller.holdsLease(INVENTORY));
+        Map<NodeId, Integer> restarts = new HashMap<>();
+        inventory
+                .workloads()
+                .values()
+                .forEach(workload -> restarts.putAll(workload.snapshot().pendingRestarts()));
+        hosts.submit(inventory.workloads().isEmpty() ? List.of() : inventory.hosts(), restarts);
+        kubernetes.submit(inventory.pods(), restarts, () -> controller.holdsLease(INVENTORY));
         gateways.poll(inventory.workloads().values().stream()
                 .map(Workload::snapshot)
                 .filter(WorkloadReconciler::needsGatewayTraffic)
@@ -250,8 +261,9 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
                 .filter(instance -> instance.state() == Instance.State.DRAINING)
                 .map(Instance::node)
                 .collect(Collectors.toSet());
-        Map<NodeId, Integer> restarts = new HashMap<>(hosts.restarts(snapshot.instances()));
-        restarts.putAll(kubernetes.restarts(snapshot.cluster()));
+        List<InstanceReport> reports = hosts.reports(snapshot.instances());
+        List<PodState> pods = kubernetes.podStates(snapshot.cluster());
+        Map<NodeId, Integer> restarts = restartCounts(snapshot, reports, pods);
         return new ObservedWorkload(
                 hosts.lostHosts(),
                 gateways.drainedNodes(snapshot.cluster(), draining),
@@ -262,7 +274,34 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
                                 deployed.newest(), snapshot.nodes(), gateways.trafficByGateway(snapshot.cluster())))
                         .orElse(Map.of()),
                 kubernetes.observedPods(snapshot.cluster()),
-                restarts);
+                restarts,
+                processes(reports, pods));
+    }
+
+    private static Map<NodeId, Integer> restartCounts(
+            WorkloadSnapshot snapshot, List<InstanceReport> reports, List<PodState> pods) {
+        Map<NodeId, Integer> restarts = new HashMap<>();
+        reports.forEach(report -> restarts.put(report.id(), report.restarts()));
+        pods.forEach(pod -> restarts.put(pod.node(), pod.restarts()));
+        // A hung process takes until the stop timeout to exit, and a deleted pod never reports a restart.
+        snapshot.pendingRestarts()
+                .forEach((node, before) ->
+                        restarts.computeIfPresent(node, (_, reported) -> Math.max(reported, before + 1)));
+        return restarts;
+    }
+
+    private ObservedProcesses processes(List<InstanceReport> reports, List<PodState> pods) {
+        Map<NodeId, RunningProcess> running = new HashMap<>();
+        Map<NodeId, PortState> ports = new HashMap<>();
+        for (InstanceReport report : reports) {
+            report.port().ifPresent(port -> ports.put(report.id(), port.state()));
+            if (report.state() == InstanceReport.State.RUNNING) {
+                running.put(report.id(), new RunningProcess(report.restarts(), report.since()));
+            }
+        }
+        pods.forEach(pod -> pod.runningSince()
+                .ifPresent(since -> running.put(pod.node(), new RunningProcess(pod.restarts(), since))));
+        return new ObservedProcesses(running, ports, hosts.occupiedPorts());
     }
 
     /** Decides again within the transaction, because the state can have changed since it was read. */
@@ -270,7 +309,9 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
         // The next refresh must not depend on the state replica to notice this change.
         changes.incrementAndGet();
         Optional<String> event = context.changeStore(change -> {
-            WorkloadSnapshot newest = WorkloadSnapshot.of(change, snapshot.cluster(), snapshot.observed());
+            // Heartbeats do not change the revision, so only the transaction can tell whether verdicts are stale.
+            WorkloadSnapshot newest = WorkloadSnapshot.of(change, snapshot.cluster(), snapshot.observed())
+                    .mapCluster(CurrentHealth.of(change));
             WorkloadDecider.Decision decision = decide(newest);
             return decision.hasChanges()
                     ? Optional.of(new WorkloadDecisionWriter(newest, decision).record(change))
@@ -294,7 +335,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
         state.unschedulable = missing;
         if (missing > 0 && before != missing) {
             log.warn(
-                    "{} instances of application {} are unschedulable because no host has capacity: {}",
+                    "{} instances of application {} are unschedulable because no host has capacity and a free port: {}",
                     missing,
                     cluster,
                     decision.unschedulable());

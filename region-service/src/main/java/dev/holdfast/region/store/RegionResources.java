@@ -4,6 +4,7 @@ import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -55,6 +56,14 @@ public final class RegionResources {
                     Scale::version,
                     Scale::withVersion)
             .ownedBy(APPLICATION, scale -> List.of(scale.application()));
+
+    public static final ResourceType<ForcedRestart> FORCED_RESTART = ResourceType.of(
+                    "forced-restart",
+                    ForcedRestart.class,
+                    restart -> List.of(restart.application(), restart.region()),
+                    ForcedRestart::version,
+                    ForcedRestart::withVersion)
+            .ownedBy(APPLICATION, restart -> List.of(restart.application()));
 
     /** Outlives its application until the process has exited. Store instances with {@link Workloads#putInstances}. */
     public static final ResourceType<Instance> INSTANCE = ResourceType.of(

@@ -13,6 +13,7 @@ import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -46,6 +47,11 @@ public final class Workloads {
     /** Returns the instance counts of the application's autoscaled regions, ordered by region. */
     public static List<Scale> scalesOf(StateView view, ClusterId application) {
         return view.resources(SCALE, ResourceQuery.withPrefix(application));
+    }
+
+    /** Returns the application's latest restart of an unhealthy instance in each region that has had one. */
+    public static List<ForcedRestart> forcedRestartsOf(StateView view, ClusterId application) {
+        return view.resources(RegionResources.FORCED_RESTART, ResourceQuery.withPrefix(application));
     }
 
     /** Returns the application's instances, ordered by node ID. */

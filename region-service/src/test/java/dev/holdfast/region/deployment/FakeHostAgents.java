@@ -4,8 +4,13 @@ import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +26,37 @@ final class FakeHostAgents {
     private final Map<Endpoint, Map<NodeId, InstanceReport.State>> hosts = new HashMap<>();
     private final Map<NodeId, InstanceSpec> specs = new TreeMap<>();
     private final Set<Endpoint> unreachable = new HashSet<>();
+    private final InstantSource clock;
+    private final Map<NodeId, Instant> startedAt = new HashMap<>();
+    private final Set<NodeId> closed = new HashSet<>();
+    private final Set<Endpoint> occupied = new HashSet<>();
+    private final List<NodeId> restarted = new ArrayList<>();
+
+    FakeHostAgents(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** Lets another server take the port. An instance that has this port no longer runs. */
+    void occupy(Endpoint agent, int port) {
+        occupied.add(new Endpoint(agent.host(), port));
+    }
+
+    private boolean isOccupied(Endpoint agent, NodeId id) {
+        InstanceSpec spec = specs.get(id);
+        return spec != null && occupied.contains(new Endpoint(agent.host(), spec.port()));
+    }
+
+    /** Returns the instances that were restarted on request, in order. */
+    List<NodeId> restarted() {
+        return restarted;
+    }
 
     void makeUnreachable(Endpoint agent) {
         unreachable.add(agent);
+    }
+
+    void closePort(NodeId id) {
+        closed.add(id);
     }
 
     void makeReachable(Endpoint agent) {
@@ -34,7 +67,7 @@ final class FakeHostAgents {
     Set<NodeId> running() {
         Set<NodeId> running = new HashSet<>();
         hosts.forEach((agent, instances) -> instances.forEach((id, state) -> {
-            if (state == InstanceReport.State.RUNNING && !unreachable.contains(agent)) {
+            if (state == InstanceReport.State.RUNNING && !unreachable.contains(agent) && !isOccupied(agent, id)) {
                 running.add(id);
             }
         }));
@@ -59,9 +92,28 @@ final class FakeHostAgents {
                 return new InstanceReport(
                         id,
                         hostInstances().getOrDefault(id, InstanceReport.State.TERMINATED),
-                        StoreFixtures.SOME_TIME,
-                        0,
+                        startedAt.getOrDefault(id, StoreFixtures.SOME_TIME),
+                        Collections.frequency(restarted, id),
+                        Optional.empty(),
+                        Optional.ofNullable(specs.get(id))
+                                .map(spec -> new InstanceReport.Port(spec.port(), portState(id))),
                         Optional.empty());
+            }
+
+            private PortState portState(NodeId id) {
+                if (isOccupied(agent, id)) {
+                    return PortState.OCCUPIED;
+                }
+                return running().contains(id) && !closed.contains(id) ? PortState.LISTENING : PortState.NOT_LISTENING;
+            }
+
+            @Override
+            public InstanceReport restart(NodeId id, int restarts) {
+                if (restarts == report(id).restarts()) {
+                    restarted.add(id);
+                    startedAt.put(id, clock.instant());
+                }
+                return report(id);
             }
 
             @Override
@@ -73,6 +125,7 @@ final class FakeHostAgents {
             public InstanceReport run(NodeId id, InstanceSpec spec) {
                 hostInstances().putIfAbsent(id, InstanceReport.State.RUNNING);
                 specs.put(id, spec);
+                startedAt.putIfAbsent(id, clock.instant());
                 return report(id);
             }
 

@@ -15,12 +15,14 @@ import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.secret.SecretUrl;
@@ -37,6 +39,7 @@ import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.Release;
@@ -51,11 +54,13 @@ import dev.holdfast.region.store.Workloads;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +79,7 @@ class WorkloadReconcilerTest {
     private final SettableClock clock = new SettableClock();
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
     private final InstrumentedStore instrumented = new InstrumentedStore(store);
-    private final FakeHostAgents agents = new FakeHostAgents();
+    private final FakeHostAgents agents = new FakeHostAgents(clock);
     private final AtomicInteger idSequence = new AtomicInteger();
     private TrafficRates traffic = TrafficRates.NONE;
     private boolean gatewayResponds = true;
@@ -421,6 +426,240 @@ class WorkloadReconcilerTest {
         runTicks(Math.toIntExact(LOST_AFTER.toSeconds()) + 60);
 
         assertThat(instances()).isEqualTo(before);
+    }
+
+    @Test
+    void avoidsPortsThatAnotherServerHolds() {
+        Set<Endpoint> foreign = Set.of(
+                new Endpoint("10.0.0.1", 20_000), new Endpoint("10.0.0.2", 20_000), new Endpoint("10.0.0.2", 20_001));
+        foreign.forEach(address -> agents.occupy(new Endpoint(address.host(), 9401), address.port()));
+
+        for (long release = 1; release <= 2; release++) {
+            deploy(release);
+            for (int i = 0; i < 40; i++) {
+                runTicks(1);
+                // The other servers pass the health check.
+                nodes().forEach(node -> setVerdict(node.id(), HealthStatus.HEALTHY));
+                assertThat(nodes())
+                        .filteredOn(node -> foreign.contains(node.address()))
+                        .allMatch(node -> node.weight() == 0);
+            }
+            assertAllInstancesServe(release);
+        }
+
+        assertThat(agents.specs()).as("each occupied port was tried once").hasSize(2 * NODES + foreign.size());
+    }
+
+    @Test
+    void replacesInstanceWhosePortIsTakenDuringBackoff() {
+        deploy(1);
+        runTicks(10);
+        Instance crashed = instances().getFirst();
+
+        agents.closePort(crashed.node());
+        runTicks(2);
+        assertThat(nodes())
+                .filteredOn(node -> node.id().equals(crashed.node()))
+                .singleElement()
+                .matches(node -> node.weight() == 0);
+
+        agents.occupy(agent(1), crashed.port());
+        runTicks(10);
+        assertAllInstancesServe(1);
+        assertThat(instances()).extracting(Instance::node).doesNotContain(crashed.node());
+    }
+
+    @Test
+    void leavesInstanceUnscheduledIfAllPortsAreOccupied() {
+        IntStream.range(20_000, 20_010)
+                .forEach(port -> List.of(1, 2).forEach(host -> agents.occupy(agent(host), port)));
+
+        deploy(1);
+        runTicks(100);
+
+        assertThat(instances()).isEmpty();
+        assertThat(agents.specs()).hasSize(20);
+        assertThat(newest().state()).isEqualTo(DeploymentState.RUNNING);
+    }
+
+    @Test
+    void healthyInstanceIsNotReadyUntilItsAgentHasReportedIt() {
+        agents.makeUnreachable(agent(1));
+        agents.makeUnreachable(agent(2));
+        deploy(1);
+        runTicks(2);
+
+        nodes().forEach(node -> setVerdict(node.id(), HealthStatus.HEALTHY));
+        runTicks(10);
+
+        assertThat(nodes()).hasSize(NODES).allMatch(node -> node.weight() == 0);
+        assertThat(newest().state()).isEqualTo(DeploymentState.RUNNING);
+    }
+
+    @Test
+    void keepsWeightsWhenAnotherReplicaTakesOverWithoutReports() {
+        deploy(1);
+        runTicks(10);
+        List<Node> before = nodes();
+
+        agents.makeUnreachable(agent(1));
+        reconciler = newReconciler();
+        runTicks(60);
+
+        assertThat(nodes()).isEqualTo(before);
+    }
+
+    /** Records the verdict now, unless the node already has it. A healthy node also joins. */
+    private void setVerdict(NodeId id, HealthStatus status) {
+        store.change(change -> {
+            change.record(entry(EventType.NODE_BECAME_HEALTHY));
+            NodeHealth before = change.health(id).orElseGet(() -> change.put(healthy(id.value())));
+            if (before.status() != status) {
+                change.put(before.withStatus(status)
+                        .withDecided(Optional.of(status))
+                        .withSince(change.now()));
+            }
+            change.node(id)
+                    .filter(node -> status == HealthStatus.HEALTHY
+                            && node.synchronizedIn().isEmpty())
+                    .ifPresent(node -> change.put(node.withSynchronizedIn(Optional.of(0L))));
+            return true;
+        });
+    }
+
+    private List<NodeId> deployAndFail(int count) {
+        deploy(1);
+        runTicks(10);
+        List<NodeId> failed =
+                instances().stream().map(Instance::node).limit(count).toList();
+        failed.forEach(id -> setVerdict(id, HealthStatus.UNHEALTHY));
+        return failed;
+    }
+
+    /** Runs until the next restart, and returns the elapsed minutes. */
+    private long minutesUntilRestart() {
+        int before = agents.restarted().size();
+        Instant start = clock.instant();
+        for (int i = 0; i < 3600 && agents.restarted().size() == before; i++) {
+            runTicks(1);
+        }
+        assertThat(agents.restarted()).hasSize(before + 1);
+        return Duration.between(start, clock.instant()).plusSeconds(10).toMinutes();
+    }
+
+    @Test
+    void restartsHungInstanceWithBackoff() {
+        NodeId hung = deployAndFail(1).getFirst();
+
+        List<Long> delays = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            delays.add(minutesUntilRestart());
+            setVerdict(hung, HealthStatus.HEALTHY);
+            runTicks(5);
+            setVerdict(hung, HealthStatus.UNHEALTHY);
+        }
+
+        assertThat(delays).containsExactly(2L, 4L, 8L, 16L, 16L);
+        assertThat(agents.restarted()).containsOnly(hung);
+
+        setVerdict(hung, HealthStatus.HEALTHY);
+        runTicks(1200);
+        setVerdict(hung, HealthStatus.UNHEALTHY);
+        assertThat(List.of(minutesUntilRestart(), minutesUntilRestart())).containsExactly(2L, 4L);
+    }
+
+    @Test
+    void restartsOneInstanceAtATimeWhileSharedDependencyFails() {
+        List<NodeId> failed = deployAndFail(NODES);
+
+        assertThat(List.of(minutesUntilRestart(), minutesUntilRestart(), minutesUntilRestart()))
+                .containsExactly(2L, 4L, 8L);
+        assertThat(agents.restarted()).containsExactlyInAnyOrderElementsOf(failed);
+        assertThat(store.<List<JournalEvent>>read(view ->
+                        view.eventsAfter(Revision.NONE, Integer.MAX_VALUE).orElseThrow()))
+                .extracting(JournalEvent::toString)
+                .anyMatch(event -> event.contains("restarting " + failed.getFirst()
+                        + ", which has been unhealthy for 120 s (attempt 1 in region north)"));
+    }
+
+    @Test
+    void restartsNextInstanceAsSoonAsThePreviousOneHasRecovered() {
+        deployAndFail(NODES);
+        minutesUntilRestart();
+
+        for (int i = 1; i < NODES; i++) {
+            runTicks(20);
+            assertThat(agents.restarted()).hasSize(i);
+            setVerdict(agents.restarted().getLast(), HealthStatus.HEALTHY);
+            assertThat(minutesUntilRestart()).isZero();
+        }
+    }
+
+    @Test
+    void backoffOfOneInstanceDoesNotDelayAnotherThatHangsLater() {
+        deployAndFail(1);
+        IntStream.range(0, 3).forEach(_ -> minutesUntilRestart());
+        runTicks(5);
+
+        NodeId second = instances().getLast().node();
+        setVerdict(second, HealthStatus.UNHEALTHY);
+
+        assertThat(minutesUntilRestart()).isEqualTo(2);
+        assertThat(agents.restarted()).endsWith(second);
+    }
+
+    @Test
+    void givesNewInstanceTheProgressDeadlineToBecomeHealthy() {
+        NodeId starting = deployAndFail(1).getFirst();
+        changeNode(starting, node -> node.withSynchronizedIn(Optional.empty()));
+
+        assertThat(minutesUntilRestart())
+                .isEqualTo(RolloutPlan.DEFAULT.progressDeadline().toMinutes());
+    }
+
+    @Test
+    void doesNotRestartInstanceInMaintenance() {
+        changeNode(deployAndFail(1).getFirst(), node -> node.withAdminState(AdminState.MAINTENANCE));
+
+        runTicks(700);
+
+        assertThat(agents.restarted()).isEmpty();
+    }
+
+    @Test
+    void doesNotRestartInstanceThatRecoveredWhileItsAgentWasUnreachable() {
+        NodeId hung = deployAndFail(1).getFirst();
+        runTicks(120);
+        assertThat(store.<List<ForcedRestart>>read(view -> Workloads.forcedRestartsOf(view, SHOP)))
+                .hasSize(1);
+        agents.makeUnreachable(agent(1));
+        runTicks(2);
+
+        setVerdict(hung, HealthStatus.HEALTHY);
+        agents.makeReachable(agent(1));
+        runTicks(10);
+
+        assertThat(agents.restarted()).isEmpty();
+    }
+
+    @Test
+    void doesNotRestartInstanceOnStaleVerdict() {
+        ObserverId observer = new ObserverId("observer");
+        deployAndFail(1);
+        store.heartbeat(observer, "north/a", 1);
+
+        runTicks(200);
+        assertThat(agents.restarted()).isEmpty();
+
+        store.heartbeat(observer, "north/a", 1);
+        assertThat(minutesUntilRestart()).isZero();
+    }
+
+    private void changeNode(NodeId id, UnaryOperator<Node> update) {
+        store.change(change -> {
+            change.record(entry(EventType.INSTANCES_CHANGED));
+            return change.put(update.apply(change.node(id).orElseThrow()));
+        });
     }
 
     @Test

@@ -91,6 +91,7 @@ class ResourceStatusApiTest extends ApiTest {
                             20_000,
                             Instance.State.RUNNING,
                             change.now(),
+                            false,
                             Revision.NONE));
         });
         bringIntoService("app-1-a");

@@ -78,7 +78,15 @@ class RegionResourcesTest {
     @Test
     void formatsAreUnchanged() {
         for (ResourceType<?> type : List.of(
-                SAFETY_RULE, EVACUATION, HOST, APPLICATION, DEPLOYMENT, SCALE, RegionResources.INSTANCE, POD_SET)) {
+                SAFETY_RULE,
+                EVACUATION,
+                HOST,
+                APPLICATION,
+                DEPLOYMENT,
+                SCALE,
+                RegionResources.INSTANCE,
+                POD_SET,
+                RegionResources.FORCED_RESTART)) {
             StoredFormat.verify(type.kind(), type.javaType());
         }
     }
@@ -295,6 +303,7 @@ class RegionResourcesTest {
                 port,
                 Instance.State.RUNNING,
                 SOME_TIME,
+                false,
                 Revision.NONE);
     }
 }

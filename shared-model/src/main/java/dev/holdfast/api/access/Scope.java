@@ -63,6 +63,7 @@ public enum Scope {
             "GET /api/v1/host/instances",
             "PUT /api/v1/host/instances/*",
             "DELETE /api/v1/host/instances/*",
+            "POST /api/v1/host/instances/*/restart",
             "GET /api/v1/host/instances/*/output");
 
     private static final int SHA256_BYTES = 32;

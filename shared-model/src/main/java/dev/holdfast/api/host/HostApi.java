@@ -8,6 +8,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.DeleteExchange;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.service.annotation.PutExchange;
 
 /** The API that each host agent serves to region-service. */
@@ -39,6 +40,14 @@ public interface HostApi {
      */
     @DeleteExchange("/{id}")
     InstanceReport terminate(@PathVariable NodeId id);
+
+    /**
+     * Restarts the instance's process, unless it is not running or {@link InstanceReport#restarts} is no longer
+     * {@code restarts}, so a repeated request has no effect. The process is asked to stop and is killed after the spec's
+     * {@code stopTimeout}. Returns immediately.
+     */
+    @PostExchange("/{id}/restart")
+    InstanceReport restart(@PathVariable NodeId id, @RequestParam int restarts);
 
     /** Returns the last 1 to 1000 lines of the instance's output, oldest first. */
     @GetExchange("/{id}/output")

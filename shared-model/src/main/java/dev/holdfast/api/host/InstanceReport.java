@@ -1,6 +1,7 @@
 package dev.holdfast.api.host;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.NodeId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -13,11 +14,18 @@ import java.util.Optional;
  * @param since when the instance entered the state, on the host's clock
  * @param restarts how many times the process has exited unexpectedly, including an exit whose restart is still pending
  * @param cpu the CPU time used since the processes started; empty while none is running
+ * @param port who listens on its port, also after it has terminated; empty if unknown, and in responses to commands
  * @param detail a human-readable reason why the instance is not running, if any
  */
 @RecordBuilder
 public record InstanceReport(
-        NodeId id, State state, Instant since, int restarts, Optional<Duration> cpu, Optional<String> detail)
+        NodeId id,
+        State state,
+        Instant since,
+        int restarts,
+        Optional<Duration> cpu,
+        Optional<Port> port,
+        Optional<String> detail)
         implements InstanceReportBuilder.With {
 
     /** The lifecycle state of an instance. */
@@ -34,8 +42,11 @@ public record InstanceReport(
         TERMINATED
     }
 
-    /** Creates a report without CPU usage. */
+    /** The TCP port that is assigned to an instance. */
+    public record Port(int number, PortState state) {}
+
+    /** Creates a report without CPU usage and port. */
     public InstanceReport(NodeId id, State state, Instant since, int restarts, Optional<String> detail) {
-        this(id, state, since, restarts, Optional.empty(), detail);
+        this(id, state, since, restarts, Optional.empty(), Optional.empty(), detail);
     }
 }

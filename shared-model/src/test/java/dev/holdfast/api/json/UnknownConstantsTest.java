@@ -11,6 +11,7 @@ import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
+import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -45,6 +46,7 @@ class UnknownConstantsTest {
             ReplicationSlot.Kind.PHYSICAL,
             JobStatus.State.RUNNING,
             InstanceReport.State.RESTARTING,
+            PortState.NOT_LISTENING,
             RepositoryListing.State.IN_PROGRESS,
             BackupIntegrity.CORRUPT,
             BackupDefect.Kind.FAILED_VERIFICATION);

@@ -11,6 +11,7 @@ import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Plans the restart of one or all PostgreSQL servers of a cluster: standbys first, the primary last. */
@@ -21,6 +22,16 @@ final class PostgresRestartPlanner {
     static OperationPlan plan(OperationSpec spec, ClusterSnapshot snapshot) {
         ClusterId cluster = snapshot.cluster().id();
         if (!snapshot.cluster().spec().hasAgents()) {
+            Optional<Node> instance = spec.targetNodes(snapshot).stream()
+                    .filter(node -> node.releaseNumber().isPresent())
+                    .findFirst();
+            if (instance.isPresent()) {
+                return Rejected.of(
+                        ProblemCode.WRONG_KIND_OF_CLUSTER,
+                        ("%1$s is an instance of application %2$s, and is restarted automatically after its unhealthyTimeout."
+                                        + " To replace it now, send DELETE /api/v1/nodes/%1$s, or delete the pod if it runs in Kubernetes.")
+                                .formatted(instance.get().id(), cluster));
+            }
             return Rejected.of(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
                     "%s is not a PostgreSQL cluster; use rolling-restart to restart its nodes by hook or manually."

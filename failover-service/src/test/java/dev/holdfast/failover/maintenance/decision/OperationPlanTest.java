@@ -21,6 +21,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import java.time.Instant;
 import java.util.List;
@@ -107,6 +108,22 @@ class OperationPlanTest {
                                 .satisfies(error -> assertThat(error.field()).isEqualTo("maxUnavailable")));
     }
 
+    @Test
+    void explainsHowToRestartApplicationInstance() {
+        Node instance = node(STANDBY).withLabels(Map.of(Node.RELEASE_LABEL, "1"));
+        var application = ClusterState.ClusterSnapshot.of(
+                new Cluster(ORDERS, HttpClusterSpec.DEFAULT, new Revision(1)),
+                List.of(instance),
+                List.of(),
+                Optional.empty());
+
+        assertThat(plan(OperationType.RESTART, Optional.of(STANDBY), false, application))
+                .isInstanceOfSatisfying(
+                        OperationPlan.Rejected.class,
+                        rejected -> assertThat(rejected.detail())
+                                .contains("unhealthyTimeout", "DELETE /api/v1/nodes/pg-2"));
+    }
+
     private OperationPlan restart(Optional<NodeId> node, boolean force) {
         return plan(node.isPresent() ? OperationType.RESTART : OperationType.ROLLING_RESTART, node, force);
     }
@@ -131,6 +148,11 @@ class OperationPlanTest {
     }
 
     private OperationPlan plan(OperationType type, Optional<NodeId> node, boolean force) {
+        return plan(type, node, force, ordersCluster());
+    }
+
+    private OperationPlan plan(
+            OperationType type, Optional<NodeId> node, boolean force, ClusterState.ClusterSnapshot cluster) {
         return OperationPlan.of(
                 new OperationSpec(
                         type,
@@ -144,7 +166,7 @@ class OperationPlanTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 parameters.primary())),
-                ordersCluster());
+                cluster);
     }
 
     private ClusterState.ClusterSnapshot ordersCluster() {

@@ -60,6 +60,7 @@ class ScopeAuthorizationTest {
             "GET /api/v1/host/instances",
             "PUT /api/v1/host/instances/x",
             "DELETE /api/v1/host/instances/x",
+            "POST /api/v1/host/instances/x/restart",
             "GET /api/v1/host/instances/x/output");
 
     private static final List<String> UNDOCUMENTED = List.of(

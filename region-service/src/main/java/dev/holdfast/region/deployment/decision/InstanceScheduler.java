@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ final class InstanceScheduler {
 
     private final List<Host> hosts;
     private final Map<HostId, ZoneId> zones;
+    private final Map<HostId, Set<Integer>> occupiedPorts;
     private final List<PortAllocation> allocations = new ArrayList<>();
 
     /** A host port that an instance uses. */
@@ -32,8 +34,9 @@ final class InstanceScheduler {
     /** The host and port chosen for an instance. */
     record Assignment(Host host, int port) {}
 
-    /** Takes the reachable hosts and all instances, including those that are stopping. */
-    InstanceScheduler(Collection<Host> hosts, Collection<Instance> instances) {
+    /** Takes the reachable hosts, all instances including stopping ones, and the ports that other processes hold. */
+    InstanceScheduler(Collection<Host> hosts, Collection<Instance> instances, Map<HostId, Set<Integer>> occupiedPorts) {
+        this.occupiedPorts = occupiedPorts;
         this.hosts = hosts.stream().sorted(Comparator.comparing(Host::id)).toList();
         this.zones = hosts.stream().collect(Collectors.toMap(Host::id, Host::zone));
         instances.forEach(instance ->
@@ -42,7 +45,7 @@ final class InstanceScheduler {
 
     /**
      * Allocates a port in the region. Prefers the zone with the fewest instances of the application, then the host with
-     * the fewest of them, then the least loaded host. Returns empty if no host has free capacity.
+     * the fewest of them, then the least loaded host. Returns empty if no host has capacity and a free port.
      */
     Optional<Assignment> assign(ClusterId application, RegionId region) {
         Map<HostId, Long> perHost = countBy(allocations, PortAllocation::host);
@@ -53,28 +56,27 @@ final class InstanceScheduler {
         Map<ZoneId, Long> ownPerZone = countBy(
                 own.stream().filter(port -> zones.containsKey(port.host())).toList(),
                 port -> Objects.requireNonNull(zones.get(port.host())));
-        return hosts.stream()
+        Optional<Assignment> assignment = hosts.stream()
                 .filter(host -> host.region().equals(region) && perHost.getOrDefault(host.id(), 0L) < host.capacity())
-                .min(Comparator.comparing((Host host) -> ownPerZone.getOrDefault(host.zone(), 0L))
+                .sorted(Comparator.comparing((Host host) -> ownPerZone.getOrDefault(host.zone(), 0L))
                         .thenComparing(host -> ownPerHost.getOrDefault(host.id(), 0L))
                         .thenComparing(host -> perHost.getOrDefault(host.id(), 0L)))
-                .map(host -> {
-                    int port = findFreePort(host);
-                    allocations.add(new PortAllocation(host.id(), port, application));
-                    return new Assignment(host, port);
-                });
+                .flatMap(host -> findFreePort(host).stream().mapToObj(port -> new Assignment(host, port)))
+                .findFirst();
+        assignment.ifPresent(
+                chosen -> allocations.add(new PortAllocation(chosen.host().id(), chosen.port(), application)));
+        return assignment;
     }
 
-    private int findFreePort(Host host) {
+    private OptionalInt findFreePort(Host host) {
         Set<Integer> usedPorts = allocations.stream()
                 .filter(port -> port.host().equals(host.id()))
                 .map(PortAllocation::port)
                 .collect(Collectors.toSet());
-        // The host is below its capacity, so one of its ports is free.
-        return IntStream.iterate(host.firstPort(), port -> port + 1)
-                .filter(port -> !usedPorts.contains(port))
-                .findFirst()
-                .orElseThrow();
+        Set<Integer> occupied = occupiedPorts.getOrDefault(host.id(), Set.of());
+        return IntStream.range(host.firstPort(), host.firstPort() + host.capacity())
+                .filter(port -> !usedPorts.contains(port) && !occupied.contains(port))
+                .findFirst();
     }
 
     private static <K> Map<K, Long> countBy(List<PortAllocation> ports, Function<PortAllocation, K> by) {

@@ -17,6 +17,7 @@ import dev.holdfast.region.deployment.decision.WorkloadSnapshot.DeployedApplicat
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -64,6 +65,7 @@ public final class WorkloadDecider {
      * @param removedNodes the nodes of instances that are being stopped
      * @param pods new pod sets and those whose replica count has changed
      * @param deletedPods pod sets that no longer exist in Kubernetes
+     * @param restarts unhealthy instances and pods to restart
      * @param unschedulable the number of instances for which no host has capacity, by region
      */
     public record Decision(
@@ -74,6 +76,7 @@ public final class WorkloadDecider {
             List<NodeId> removedNodes,
             List<PodSet> pods,
             List<PodSet> deletedPods,
+            List<ForcedRestart> restarts,
             Map<RegionId, Integer> unschedulable) {
 
         /** Returns whether there is anything to store. */
@@ -84,7 +87,8 @@ public final class WorkloadDecider {
                     || !nodes.isEmpty()
                     || !removedNodes.isEmpty()
                     || !pods.isEmpty()
-                    || !deletedPods.isEmpty();
+                    || !deletedPods.isEmpty()
+                    || !restarts.isEmpty();
         }
     }
 
@@ -112,7 +116,15 @@ public final class WorkloadDecider {
                 removedNodes,
                 podChanges.put(),
                 podChanges.deleted(),
+                RestartDecider.decide(snapshot, drainingNodes()),
                 unschedulable);
+    }
+
+    private List<NodeId> drainingNodes() {
+        return changedNodes.values().stream()
+                .filter(node -> node.adminState() == AdminState.DRAINING)
+                .map(Node::id)
+                .toList();
     }
 
     private Deployment advanceDeployment(DeployedApplication deployed, Function<Long, NodeId> idGenerator) {
@@ -124,7 +136,11 @@ public final class WorkloadDecider {
                 .forEach(region -> regions.put(region, regionState(deployed.application(), region)));
         DeploymentDecider.Decision decision =
                 DeploymentDecider.decide(new DeploymentSnapshot(snapshot.now(), deployment, regions));
-        decision.weights().forEach(this::setWeight);
+        Map<NodeId, Integer> weights = new HashMap<>(decision.weights());
+        snapshot.instances().stream()
+                .filter(this::mayRouteToAnotherProcess)
+                .forEach(instance -> weights.replace(instance.node(), 0));
+        weights.forEach(this::setWeight);
         snapshot.instances()
                 .forEach(instance -> advanceInstance(instance, decision.remove().contains(instance.node())));
         pods.removeReplicas(decision.remove());
@@ -169,12 +185,13 @@ public final class WorkloadDecider {
     }
 
     private Condition replicaCondition(Instance instance) {
-        if (isReady(instance.node())) {
+        if (isReady(instance.node()) && snapshot.observed().processes().isListening(instance)) {
             // This applies even if the host agent is unreachable, because the verdict of the observers takes
             // precedence.
             return Condition.READY;
         }
         boolean lost = !nodes.containsKey(instance.node())
+                || snapshot.observed().processes().hasPortConflict(instance)
                 || snapshot.observed().lostHosts().contains(instance.host())
                 || snapshot.observed().stoppedInstances().contains(instance.node());
         return lost ? Condition.LOST : Condition.UNREADY;
@@ -191,6 +208,22 @@ public final class WorkloadDecider {
                 && health.filter(NodeHealth::routable).isPresent();
     }
 
+    /**
+     * Health checks only show that something responds on the port. An instance that has crashed keeps its weight once
+     * it is unhealthy, so that it counts as failed capacity.
+     */
+    private boolean mayRouteToAnotherProcess(Instance instance) {
+        return !snapshot.observed().processes().isListening(instance)
+                && (instance.unverified() || isRoutable(instance.node()));
+    }
+
+    private boolean isRoutable(NodeId id) {
+        return snapshot.clusterSnapshot()
+                .flatMap(cluster -> cluster.healthOf(id))
+                .filter(NodeHealth::routable)
+                .isPresent();
+    }
+
     private void setWeight(NodeId id, int weight) {
         Node node = nodes.get(id);
         if (node != null && node.weight() != weight) {
@@ -201,8 +234,11 @@ public final class WorkloadDecider {
     private void advanceInstance(Instance instance, boolean removed) {
         switch (instance.state()) {
             case RUNNING -> {
-                if (removed) {
+                if (removed || snapshot.observed().processes().hasPortConflict(instance)) {
                     drain(instance);
+                } else if (instance.unverified()
+                        && snapshot.observed().processes().isListening(instance)) {
+                    changedInstances.add(instance.asVerified());
                 }
             }
             case DRAINING -> {
@@ -226,10 +262,7 @@ public final class WorkloadDecider {
         NodeId id = instance.node();
         boolean mayServe = snapshot.deployedApplication().isPresent()
                 && !snapshot.observed().unroutedNodes().contains(id)
-                && snapshot.clusterSnapshot()
-                        .flatMap(cluster -> cluster.healthOf(id))
-                        .filter(NodeHealth::routable)
-                        .isPresent();
+                && isRoutable(id);
         return snapshot.observed().drainedNodes().contains(id)
                 || (!mayServe && !snapshot.now().isBefore(instance.since().plus(drainTimeout())));
     }
@@ -269,7 +302,8 @@ public final class WorkloadDecider {
                 .toList();
         List<Instance> all = new ArrayList<>(snapshot.instances());
         all.addAll(snapshot.others());
-        InstanceScheduler scheduler = new InstanceScheduler(reachableHosts, all);
+        InstanceScheduler scheduler = new InstanceScheduler(
+                reachableHosts, all, snapshot.observed().processes().occupiedPorts());
         new TreeMap<>(desired)
                 .forEach((region, counts) -> new TreeMap<>(counts).forEach((release, count) -> {
                     if (deployed.runsOnKubernetes(release)) {
@@ -298,8 +332,9 @@ public final class WorkloadDecider {
                 assignment.port(),
                 Instance.State.RUNNING,
                 snapshot.now(),
+                true,
                 Revision.NONE));
-        // The next decision assigns the weight, when the instance count is known.
+        // A later decision assigns the weight, when the instance listens on its port.
         changedNodes.put(
                 id,
                 new Node(

@@ -1,6 +1,7 @@
 package dev.holdfast.region.deployment.decision;
 
 import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -10,6 +11,7 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +41,7 @@ import java.util.stream.Stream;
  * @param instances the instances of the application
  * @param others the instances of other applications
  * @param pods the existing and desired pod sets of the application
+ * @param forcedRestarts the latest restart of an unhealthy instance in each region
  * @param observed the state reported by hosts, gateways and Kubernetes
  */
 public record WorkloadSnapshot(
@@ -49,6 +53,7 @@ public record WorkloadSnapshot(
         List<Instance> instances,
         List<Instance> others,
         List<PodSet> pods,
+        List<ForcedRestart> forcedRestarts,
         ObservedWorkload observed) {
 
     public WorkloadSnapshot {
@@ -56,6 +61,7 @@ public record WorkloadSnapshot(
         instances = List.copyOf(instances);
         others = List.copyOf(others);
         pods = List.copyOf(pods);
+        forcedRestarts = List.copyOf(forcedRestarts);
     }
 
     /**
@@ -118,7 +124,8 @@ public record WorkloadSnapshot(
      * @param releaseStats request statistics by region and release since the current step started
      * @param pods the Kubernetes state by region and release; omits regions whose API is unreachable
      * @param restarts how many times the process of each instance and pod has exited unexpectedly, counted at the exit;
-     *     omits those whose host or Kubernetes API is not reporting
+     *     omits those whose host or Kubernetes API is not reporting. A forced restart counts as soon as it is decided
+     * @param processes the start times and ports of the processes
      */
     public record ObservedWorkload(
             Set<HostId> lostHosts,
@@ -127,10 +134,11 @@ public record WorkloadSnapshot(
             Set<NodeId> stoppedInstances,
             Map<RegionId, Map<Long, ReleaseStats>> releaseStats,
             Map<RegionId, Map<Long, ObservedPods>> pods,
-            Map<NodeId, Integer> restarts) {
+            Map<NodeId, Integer> restarts,
+            ObservedProcesses processes) {
 
-        public static final ObservedWorkload EMPTY =
-                new ObservedWorkload(Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of(), Map.of());
+        public static final ObservedWorkload EMPTY = new ObservedWorkload(
+                Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of(), Map.of(), ObservedProcesses.NONE);
 
         public ObservedWorkload {
             lostHosts = Set.copyOf(lostHosts);
@@ -176,6 +184,7 @@ public record WorkloadSnapshot(
                 ownInstances,
                 own.getOrDefault(false, List.of()),
                 pods,
+                Workloads.forcedRestartsOf(view, cluster),
                 ObservedWorkload.EMPTY);
     }
 
@@ -184,9 +193,47 @@ public record WorkloadSnapshot(
         return clusterSnapshot.map(ClusterSnapshot::nodes).orElse(List.of());
     }
 
+    /**
+     * Returns the forced restarts whose node has been unhealthy ever since, as the number of earlier restarts by node. A
+     * restart that could not be delivered in time must not hit a process that has recovered.
+     */
+    public Map<NodeId, Integer> pendingRestarts() {
+        return forcedRestarts.stream()
+                .filter(restart -> clusterSnapshot
+                        .flatMap(state -> state.healthOf(restart.node()))
+                        .filter(health -> health.status() == HealthStatus.UNHEALTHY
+                                && !health.since().isAfter(restart.at()))
+                        .isPresent())
+                .collect(Collectors.toMap(ForcedRestart::node, ForcedRestart::restarts));
+    }
+
+    /** Returns a copy with the cluster's state replaced by the result of {@code update}. */
+    public WorkloadSnapshot mapCluster(UnaryOperator<ClusterSnapshot> update) {
+        return new WorkloadSnapshot(
+                now,
+                cluster,
+                clusterSnapshot.map(update),
+                deployedApplication,
+                hosts,
+                instances,
+                others,
+                pods,
+                forcedRestarts,
+                observed);
+    }
+
     /** Returns a copy with a later time and newer observations. */
     public WorkloadSnapshot withObservation(Instant later, ObservedWorkload observed) {
         return new WorkloadSnapshot(
-                later, cluster, clusterSnapshot, deployedApplication, hosts, instances, others, pods, observed);
+                later,
+                cluster,
+                clusterSnapshot,
+                deployedApplication,
+                hosts,
+                instances,
+                others,
+                pods,
+                forcedRestarts,
+                observed);
     }
 }

@@ -126,9 +126,10 @@ public final class KubernetesDeployer implements AutoCloseable {
      * Starts reconciling each region that has no pass in flight.
      *
      * @param desired the complete desired state of all applications
+     * @param restarts the pods to replace, each with the restart count at which it was found unhealthy
      * @param holdsLease whether this replica still holds the lease; checked before each change
      */
-    public void submit(Collection<DesiredPods> desired, BooleanSupplier holdsLease) {
+    public void submit(Collection<DesiredPods> desired, Map<NodeId, Integer> restarts, BooleanSupplier holdsLease) {
         warnAboutUnconfiguredRegions(desired);
         targets.forEach((region, target) -> {
             List<DesiredPods> inRegion = desired.stream()
@@ -140,7 +141,7 @@ public final class KubernetesDeployer implements AutoCloseable {
                 executor.execute(() -> {
                     try {
                         reconcile(region, target, inRegion, holdsLease);
-                        listPods(region, target);
+                        reconcilePods(region, target, restarts, holdsLease);
                     } finally {
                         target.busy.set(false);
                     }
@@ -181,18 +182,20 @@ public final class KubernetesDeployer implements AutoCloseable {
         return observed;
     }
 
-    /** Returns how often the container of each pod has exited unexpectedly. Omits regions whose API does not respond. */
-    public Map<NodeId, Integer> restarts(ClusterId application) {
+    /** Returns the last observed pods of an application. Omits regions whose API does not respond. */
+    public List<PodState> podStates(ClusterId application) {
         long now = nanoClock.getAsLong();
         return targets.values().stream()
                 .flatMap(target -> target.listing.stream())
                 .filter(listing -> listing.isNewerThan(MAX_OBSERVATION_AGE, now))
                 .flatMap(listing -> listing.pods().stream())
                 .filter(pod -> pod.application().equals(application.value()))
-                .collect(Collectors.toMap(PodState::node, PodState::restarts, Math::max));
+                .toList();
     }
 
-    private void listPods(RegionId region, Target target) {
+    /** Lists the pods and deletes the hung ones, which their ReplicaSet then replaces. */
+    private void reconcilePods(
+            RegionId region, Target target, Map<NodeId, Integer> restarts, BooleanSupplier holdsLease) {
         long now = nanoClock.getAsLong();
         if (target.listing
                 .filter(last -> last.isNewerThan(POD_LIST_INTERVAL, now))
@@ -213,6 +216,26 @@ public final class KubernetesDeployer implements AutoCloseable {
             target.logOnChange(subject, "");
         } catch (KubernetesClientException e) {
             target.listing = Optional.of(new PodListing(List.of(), nanoClock.getAsLong()));
+            target.logOnChange(subject, "request failed: " + e.getMessage());
+        }
+        target.listing.stream()
+                .flatMap(listing -> listing.pods().stream())
+                .filter(pod ->
+                        pod.runningSince().isPresent() && Objects.equals(restarts.get(pod.node()), pod.restarts()))
+                .filter(_ -> holdsLease.getAsBoolean())
+                .forEach(pod -> deletePod(region, target, pod));
+    }
+
+    private static void deletePod(RegionId region, Target target, PodState pod) {
+        String subject = "deletion of unhealthy pods in region " + region;
+        try {
+            target.client
+                    .pods()
+                    .inNamespace(target.namespace())
+                    .withName(pod.name())
+                    .delete();
+            target.logOnChange(subject, "");
+        } catch (KubernetesClientException e) {
             target.logOnChange(subject, "request failed: " + e.getMessage());
         }
     }

@@ -2,9 +2,11 @@ package dev.holdfast.region.deployment.kubernetes;
 
 import dev.holdfast.model.id.NodeId;
 import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateRunning;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -12,8 +14,9 @@ import java.util.Optional;
  *
  * @param application the value of the pod's application label
  * @param restarts how many times the container has exited unexpectedly; at least 1 if the kubelet has evicted the pod
+ * @param runningSince when the container started; empty if it is not running or the pod is terminating
  */
-record PodState(String name, String application, int restarts) {
+public record PodState(String name, String application, int restarts, Optional<Instant> runningSince) {
 
     static PodState of(Pod pod) {
         Optional<PodStatus> status = Optional.ofNullable(pod.getStatus());
@@ -26,10 +29,17 @@ record PodState(String name, String application, int restarts) {
                 || status.map(PodStatus::getPhase).filter("Failed"::equals).isPresent();
         // The kubelet increments restartCount only when it starts the next container.
         int restarts = container.map(ContainerStatus::getRestartCount).orElse(0) + (exited && !terminating ? 1 : 0);
+        Optional<Instant> runningSince = container
+                .filter(_ -> !terminating && !exited)
+                .map(ContainerStatus::getState)
+                .map(ContainerState::getRunning)
+                .map(ContainerStateRunning::getStartedAt)
+                .map(Instant::parse);
         return new PodState(
                 pod.getMetadata().getName(),
                 pod.getMetadata().getLabels().getOrDefault(KubernetesLabels.APPLICATION, ""),
-                restarts);
+                restarts,
+                runningSince);
     }
 
     private static boolean hasExited(ContainerStatus container) {
@@ -41,7 +51,7 @@ record PodState(String name, String application, int restarts) {
                 || (ranBefore && state.map(ContainerState::getWaiting).isPresent());
     }
 
-    NodeId node() {
+    public NodeId node() {
         return KubernetesLabels.nodeIdForPod(name);
     }
 }

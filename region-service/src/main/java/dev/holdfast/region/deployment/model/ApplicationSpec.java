@@ -25,12 +25,17 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param regions settings for each region in which the application runs, by region ID
  * @param rollout default rollout plan for deployments
  * @param stopTimeout time allowed for an instance to shut down before it is killed. Defaults to {@code 30s}.
+ * @param unhealthyTimeout time after which an unhealthy instance is restarted, one instance per region at a time.
+ *     {@code 0s} disables these restarts. Defaults to {@code 2m}.
  */
 public record ApplicationSpec(
         @NotEmpty @Size(max = 100) Map<RegionId, @NotNull @Valid RegionSettings> regions,
         @Valid RolloutPlan rollout,
 
-        @DurationMin(millis = 0) @DurationMax(hours = 1) Duration stopTimeout) {
+        @DurationMin(millis = 0) @DurationMax(hours = 1) Duration stopTimeout,
+        @DurationMin(millis = 0) @DurationMax(days = 1) Duration unhealthyTimeout) {
+
+    private static final Duration DEFAULT_UNHEALTHY_TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * The settings of an application in one region.
@@ -64,6 +69,12 @@ public record ApplicationSpec(
         regions = requireNonNullElse(regions, Map.of());
         rollout = requireNonNullElse(rollout, RolloutPlan.DEFAULT);
         stopTimeout = requireNonNullElse(stopTimeout, Duration.ofSeconds(30));
+        unhealthyTimeout = requireNonNullElse(unhealthyTimeout, DEFAULT_UNHEALTHY_TIMEOUT);
+    }
+
+    /** Creates settings with the default {@code unhealthyTimeout}. */
+    public ApplicationSpec(Map<RegionId, RegionSettings> regions, RolloutPlan rollout, Duration stopTimeout) {
+        this(regions, rollout, stopTimeout, DEFAULT_UNHEALTHY_TIMEOUT);
     }
 
     /** Returns the number of instances in the region; 0 if the application does not run there. */
@@ -96,7 +107,7 @@ public record ApplicationSpec(
                 (_, regional) -> regional.scaling()
                         .map(scaling -> regional.withNodes(scaling.clamp(scale.nodes())))
                         .orElse(regional)));
-        return new ApplicationSpec(scaled, rollout, stopTimeout);
+        return new ApplicationSpec(scaled, rollout, stopTimeout, unhealthyTimeout);
     }
 
     /** Returns a copy with this instance count in the region, or with this minimum if the region is autoscaled. */
@@ -109,6 +120,6 @@ public record ApplicationSpec(
                         regional.environment(),
                         regional.scaling().map(scaling -> scaling.withMin(count)),
                         regional.resources()));
-        return new ApplicationSpec(scaled, rollout, stopTimeout);
+        return new ApplicationSpec(scaled, rollout, stopTimeout, unhealthyTimeout);
     }
 }

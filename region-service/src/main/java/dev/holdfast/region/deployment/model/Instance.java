@@ -6,6 +6,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import java.time.Instant;
+import java.util.Objects;
 
 /**
  * A running or planned copy of a release. Each instance is a node of its application's cluster.
@@ -18,6 +19,7 @@ import java.time.Instant;
  * @param port port on the host
  * @param state desired state
  * @param since time of the last state change
+ * @param unverified whether its agent has never reported that its own process listens on the port
  * @param version revision of the last change to this resource
  */
 public record Instance(
@@ -29,6 +31,7 @@ public record Instance(
         int port,
         State state,
         Instant since,
+        Boolean unverified,
         Revision version) {
 
     /** The desired state of an instance. */
@@ -41,11 +44,19 @@ public record Instance(
         STOPPING
     }
 
+    public Instance {
+        unverified = Objects.requireNonNullElse(unverified, false);
+    }
+
+    public Instance asVerified() {
+        return new Instance(node, application, release, region, host, port, state, since, false, version);
+    }
+
     public Instance transitionTo(State next, Instant now) {
-        return new Instance(node, application, release, region, host, port, next, now, version);
+        return new Instance(node, application, release, region, host, port, next, now, unverified, version);
     }
 
     public Instance withVersion(Revision newVersion) {
-        return new Instance(node, application, release, region, host, port, state, since, newVersion);
+        return new Instance(node, application, release, region, host, port, state, since, unverified, newVersion);
     }
 }

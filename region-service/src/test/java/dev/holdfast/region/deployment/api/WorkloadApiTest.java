@@ -66,6 +66,7 @@ class WorkloadApiTest extends ApiTest {
             20_000,
             Instance.State.RUNNING,
             Instant.EPOCH,
+            false,
             Revision.NONE);
 
     /** The real controller wakes on every write, whatever its interval, and would change the instances under test. */

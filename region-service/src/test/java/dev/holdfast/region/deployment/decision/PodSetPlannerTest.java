@@ -62,7 +62,14 @@ class PodSetPlannerTest {
 
     private PodSetPlanner plannerObserving(ObservedPods pods) {
         WorkloadSnapshot.ObservedWorkload observed = new WorkloadSnapshot.ObservedWorkload(
-                Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of(EU, Map.of(7L, pods)), Map.of());
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(EU, Map.of(7L, pods)),
+                Map.of(),
+                ObservedProcesses.NONE);
         return new PodSetPlanner(store.read(view -> WorkloadSnapshot.of(view, SHOP, observed)), _ -> true);
     }
 

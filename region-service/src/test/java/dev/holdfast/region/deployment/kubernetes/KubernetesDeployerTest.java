@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 @EnableKubernetesMockClient(crud = true, https = false)
@@ -46,10 +47,10 @@ class KubernetesDeployerTest {
 
         try (KubernetesDeployer deployer =
                 new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0, SecretFiles.NONE)) {
-            deployer.submit(List.of(new DesiredPods(pods, Optional.empty())), () -> true);
+            deployer.submit(List.of(new DesiredPods(pods, Optional.empty())), Map.of(), () -> true);
             assertThat(client.apps().deployments().list().getItems()).hasSize(1);
 
-            deployer.submit(List.of(new DesiredPods(pods.with(0, Set.of()), Optional.empty())), () -> true);
+            deployer.submit(List.of(new DesiredPods(pods.with(0, Set.of()), Optional.empty())), Map.of(), () -> true);
             assertThat(client.apps().deployments().list().getItems()).isEmpty();
         }
     }
@@ -65,7 +66,7 @@ class KubernetesDeployerTest {
 
         try (KubernetesDeployer deployer =
                 new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0, SecretFiles.NONE)) {
-            deployer.submit(List.of(new DesiredPods(pods, Optional.of(spec()))), () -> true);
+            deployer.submit(List.of(new DesiredPods(pods, Optional.of(spec()))), Map.of(), () -> true);
 
             assertThat(deployer.observedPods(SHOP))
                     .isEqualTo(Map.of(EU, Map.of(1L, new ObservedPods(true, 7, Set.of()))));
@@ -110,9 +111,9 @@ class KubernetesDeployerTest {
         AtomicLong nanos = new AtomicLong();
         try (KubernetesDeployer deployer =
                 new KubernetesDeployer(Map.of(EU, client), Runnable::run, nanos::get, SecretFiles.NONE)) {
-            deployer.submit(List.of(new DesiredPods(pods, Optional.empty())), () -> true);
+            deployer.submit(List.of(new DesiredPods(pods, Optional.empty())), Map.of(), () -> true);
 
-            assertThat(deployer.restarts(SHOP))
+            assertThat(deployer.podStates(SHOP).stream().collect(Collectors.toMap(PodState::node, PodState::restarts)))
                     .isEqualTo(Map.of(
                             new NodeId("pulling"),
                             0,
@@ -126,10 +127,35 @@ class KubernetesDeployerTest {
                             0,
                             new NodeId("evicted"),
                             1));
-            assertThat(deployer.restarts(new ClusterId("other"))).isEmpty();
+            assertThat(deployer.podStates(new ClusterId("other"))).isEmpty();
 
             nanos.set(Duration.ofMinutes(1).toNanos());
-            assertThat(deployer.restarts(SHOP)).isEmpty();
+            assertThat(deployer.podStates(SHOP)).isEmpty();
+        }
+    }
+
+    @Test
+    void deletesHungPodUnlessItsContainerHasRestartedSince() {
+        String running = """
+        {"name": "application", "restartCount": COUNT, "state": {"running": {"startedAt": "2026-01-01T00:00:00Z"}}}""";
+        createPod("hung", "Running", running.replace("COUNT", "0"));
+        createPod("restarted", "Running", running.replace("COUNT", "1"));
+        createPod("healthy", "Running", running.replace("COUNT", "0"));
+        PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
+        try (KubernetesDeployer deployer =
+                new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0, SecretFiles.NONE)) {
+            deployer.submit(
+                    List.of(new DesiredPods(pods, Optional.empty())),
+                    Map.of(new NodeId("hung"), 0, new NodeId("restarted"), 0),
+                    () -> true);
+
+            assertThat(client.pods().list().getItems())
+                    .extracting(pod -> pod.getMetadata().getName())
+                    .containsExactlyInAnyOrder("restarted", "healthy");
+            assertThat(deployer.podStates(SHOP))
+                    .as("release analysis still sees the deleted pod")
+                    .extracting(PodState::name)
+                    .contains("hung");
         }
     }
 
