@@ -1,5 +1,8 @@
 package dev.holdfast.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.feed.FeedTransport;
@@ -132,6 +135,27 @@ public final class TestGateway implements AutoCloseable {
         return process.shared().getBean(NodeActivity.class);
     }
 
+    NodeTrafficView trafficOf(String node) {
+        return activity().trafficByNode(SHOP).stream()
+                .filter(traffic -> traffic.node().value().equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Waits until the node has no in-flight request and these counters. */
+    void awaitCounts(String node, long responses, long errors, long latencies) {
+        Awaitility.await().untilAsserted(() -> {
+            assertThat(trafficOf(node).inFlight()).isZero();
+            NodeTrafficView traffic = trafficOf(node);
+            assertThat(List.of(
+                            traffic.responses(),
+                            traffic.errors(),
+                            traffic.latency().total()))
+                    .as("responses, errors and latencies")
+                    .containsExactly(responses, errors, latencies);
+        });
+    }
+
     /** Returns the number of requests to any cluster that reached no node. */
     public long unforwardedRequests() {
         return process.shared().getBean(GatewayMeters.class).unforwardedRequests().values().stream()
@@ -248,6 +272,11 @@ public final class TestGateway implements AutoCloseable {
     void setAdminState(TestNode node, AdminState state) {
         change(change ->
                 change.put(change.node(new NodeId(node.name())).orElseThrow().withAdminState(state)));
+    }
+
+    void setWeight(TestNode node, int weight) {
+        change(change ->
+                change.put(change.node(new NodeId(node.name())).orElseThrow().withWeight(weight)));
     }
 
     void setHealth(TestNode node, HealthStatus status) {

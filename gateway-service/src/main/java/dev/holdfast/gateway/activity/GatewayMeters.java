@@ -74,7 +74,8 @@ public final class GatewayMeters {
     private Timer registerRequestTimer(RequestKey key) {
         return Timer.builder("holdfast.gateway.requests")
                 .description("Duration of client requests, until the end of the response body or WebSocket."
-                        + " Outcomes: 1xx to 5xx, other, cancelled, broken, no-response, rejected, cached, stale")
+                        + " Outcomes: 1xx to 5xx (including gRPC server faults), other,"
+                        + " cancelled, broken, no-response, rejected, cached, stale")
                 .tag("cluster", key.cluster().value())
                 .tag("node", key.node())
                 .tag("outcome", key.outcome())
@@ -126,7 +127,8 @@ public final class GatewayMeters {
         Counter.builder("holdfast.gateway.failures")
                 .description("Failed attempts. Failures: refused, unreachable, pool-exhausted, not-sent and stale (a"
                         + " pooled connection was closed), reset, timeout, oversized (headers), status (502 to"
-                        + " 504), error (other 5xx), overload, hedged (a hedged attempt responded first), slow"
+                        + " 504), error (other 5xx, or a gRPC server fault), overload,"
+                        + " hedged (a hedged attempt responded first), slow"
                         + " (exceeded slowAfter)")
                 .tag("cluster", cluster.value())
                 .tag("node", node.value())

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** Request statistics for one node and one cluster. Thread-safe. */
 public final class NodeStats implements NodeLoad {
 
+    /** The weight of the newest response in {@link #errorRate}. */
+    private static final double ERROR_RATE_GAIN = 1.0 / 8;
+
+    /** A lower error rate becomes 0, so that a node without errors needs no write per response. */
+    private static final double MIN_ERROR_RATE = 0.01;
+
     private final NodeId node;
     private final ClusterId cluster;
     private final Optional<RegionId> region;
@@ -26,6 +32,7 @@ public final class NodeStats implements NodeLoad {
     private final LongAdder errors = new LongAdder();
     private final LongAdder totalLatencyNanos = new LongAdder();
     private final AtomicLongArray latencyBuckets = new AtomicLongArray(LatencyHistogram.BUCKETS);
+    private volatile double errorRate;
     private volatile long lastResponseAt;
     private volatile boolean hasResponded;
     private volatile @Nullable ObservedFailure lastFailure;
@@ -81,12 +88,35 @@ public final class NodeStats implements NodeLoad {
         } else {
             latencyBuckets.incrementAndGet(LatencyHistogram.bucketOf(nanos));
         }
+        updateErrorRate(error);
+    }
+
+    /** Turns a response that was recorded with this latency into an error, because its body or trailers failed. */
+    public void recordLateError(long nanos) {
+        latencyBuckets.decrementAndGet(LatencyHistogram.bucketOf(nanos));
+        errors.increment();
+        updateErrorRate(true);
+    }
+
+    /** One of two concurrent updates may be lost. */
+    private void updateErrorRate(boolean error) {
+        double before = errorRate;
+        if (error || before > 0) {
+            double after = before + ERROR_RATE_GAIN * ((error ? 1 : 0) - before);
+            errorRate = after < MIN_ERROR_RATE ? 0 : after;
+        }
+    }
+
+    @Override
+    public double errorRate() {
+        return errorRate;
     }
 
     long responses() {
         return responses.sum();
     }
 
+    /** Read this before {@link #responses}, so that it cannot exceed them. */
     long errors() {
         return errors.sum();
     }

@@ -134,12 +134,13 @@ public final class NodeStatsRegistry implements NodeActivity {
     private NodeTrafficView trafficOf(NodeId node) {
         GatewayNodeView now = nodeView(node);
         Collection<NodeStats> stats = statsByCluster(node).values();
+        long errors = stats.stream().mapToLong(NodeStats::errors).sum();
         return new NodeTrafficView(
                 node,
                 now.takesTraffic(),
                 now.outstanding() + now.connections(),
                 stats.stream().mapToLong(NodeStats::responses).sum(),
-                stats.stream().mapToLong(NodeStats::errors).sum(),
+                errors,
                 stats.stream().map(NodeStats::totalLatency).reduce(Duration.ZERO, Duration::plus),
                 stats.stream().map(NodeStats::latencyHistogram).reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus),
                 now.ejectedUntil().isPresent());

@@ -30,7 +30,8 @@ final class RegionTrafficTotals {
     }
 
     private static void add(Map<Key, Total> totals, NodeStats node) {
-        Total total = new Total(node.responses(), node.errors(), node.totalLatency());
+        long errors = node.errors();
+        Total total = new Total(node.responses(), errors, node.totalLatency());
         node.region().ifPresent(region -> totals.merge(new Key(node.cluster(), region), total, Total::plus));
     }
 

@@ -12,4 +12,7 @@ public interface NodeLoad {
      * @param now the current monotonic time
      */
     double latency(long now);
+
+    /** Returns the fraction of the last few responses that were errors, from 0 to 1. */
+    double errorRate();
 }

@@ -6,6 +6,7 @@ import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.balancing.SelectedNode;
 import dev.holdfast.gateway.http.HopByHopHeaders;
 import dev.holdfast.gateway.http.RequestRejectedException;
+import dev.holdfast.gateway.http.RpcStatusReader;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.transport.InterimResponses;
 import dev.holdfast.gateway.transport.NodeConnection;
@@ -15,12 +16,15 @@ import dev.holdfast.gateway.workaround.ResponseHandler;
 import dev.holdfast.gateway.workaround.ResponseTrailersHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.AttributeKey;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -69,6 +73,20 @@ final class Attempt implements ResponseHandler.Listener {
     private volatile boolean connectionReused;
     private volatile boolean mayHaveBeenSent;
     private volatile boolean streamRefused;
+    private volatile boolean connectionFailed;
+    private volatile @Nullable RpcStatusReader rpcStatus;
+    private volatile boolean outcomePending;
+
+    /** Guarded by this, like {@link #countedNanos}. */
+    private Counted counted = Counted.NOT_YET;
+
+    private long countedNanos;
+
+    private enum Counted {
+        NOT_YET,
+        AS_RESPONSE,
+        AS_ERROR
+    }
 
     private record UpstreamResponse(HttpClientResponse head, Connection connection) {}
 
@@ -171,6 +189,74 @@ final class Attempt implements ResponseHandler.Listener {
         return request.isUpgrade();
     }
 
+    @Override
+    public void onResponsePart(HttpObject part) {
+        RpcStatusReader reader = part instanceof HttpResponse head ? RpcStatusReader.of(head) : rpcStatus;
+        if (reader != null) {
+            rpcStatus = reader;
+            if (part instanceof HttpContent content) {
+                reader.read(content);
+            }
+        }
+    }
+
+    @Override
+    public void onConnectionError() {
+        connectionFailed = true;
+    }
+
+    /** Returns whether the connection to the node reported an error before the response was complete. */
+    boolean hasConnectionFailed() {
+        return connectionFailed;
+    }
+
+    /** Returns whether the response has an RPC status, which may follow the body. */
+    boolean isRpc() {
+        return rpcStatus != null;
+    }
+
+    /** Returns the gRPC status code if the node has ended the call with a server fault. */
+    OptionalInt rpcServerFault() {
+        RpcStatusReader reader = rpcStatus;
+        return reader == null ? OptionalInt.empty() : reader.serverFault();
+    }
+
+    /** Returns whether the node has sent a 5xx status, or its RPC equivalent, so far. */
+    boolean isServerError() {
+        return status.is5xxServerError() || rpcServerFault().isPresent();
+    }
+
+    /** Notes that outlier detection must be given the outcome when the response ends. */
+    void deferOutcome() {
+        outcomePending = true;
+    }
+
+    /** Returns whether {@link #deferOutcome} was called since the last call of this method. */
+    boolean takeDeferredOutcome() {
+        boolean pending = outcomePending;
+        if (pending) {
+            outcomePending = false;
+        }
+        return pending;
+    }
+
+    /** Counts the attempt in the node's statistics. A later call can only turn it into an error. */
+    synchronized void count(long waitedNanos, boolean error) {
+        if (counted == Counted.NOT_YET) {
+            counted = error ? Counted.AS_ERROR : Counted.AS_RESPONSE;
+            countedNanos = waitedNanos;
+            nodeStats.recordResponse(waitedNanos, error);
+        } else if (error && counted == Counted.AS_RESPONSE) {
+            counted = Counted.AS_ERROR;
+            nodeStats.recordLateError(countedNanos);
+        }
+    }
+
+    /** Returns the wait with which the attempt was counted. */
+    synchronized long countedNanos() {
+        return countedNanos;
+    }
+
     /** After {@link #forwardResponse}, relays an upgraded connection until it closes. Otherwise completes at once. */
     Mono<Void> relayIfUpgraded() {
         Tunnel upgraded = tunnel;
@@ -231,7 +317,7 @@ final class Attempt implements ResponseHandler.Listener {
 
     /** Detects a gRPC Trailers-Only response, in which a failed call sends its status in the headers. */
     private static boolean isTrailersOnly(HttpClientResponse head) {
-        return head.responseHeaders().contains("grpc-status");
+        return head.responseHeaders().contains(RpcStatusReader.GRPC_STATUS);
     }
 
     /** Abandons the attempt: discards any response and closes the connection. */

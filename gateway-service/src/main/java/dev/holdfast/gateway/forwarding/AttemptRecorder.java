@@ -6,6 +6,7 @@ import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.ejection.FailureKind;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.hints.HintSender;
+import dev.holdfast.gateway.http.RpcStatusReader;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
@@ -13,6 +14,7 @@ import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 
 /** Records the outcome of each attempt in the node's statistics, outlier detection, observer hints and metrics. */
@@ -54,8 +56,9 @@ public final class AttemptRecorder {
         long now = nanoClock.getAsLong();
         long waited = now - request.nodeWaitStart(attempt);
         attempt.nodeStats().markResponded(now);
-        attempt.nodeStats().recordResponse(waited, attempt.status().is5xxServerError());
-        if (attempt.status().is5xxServerError()) {
+        boolean error = attempt.isServerError();
+        attempt.count(waited, error);
+        if (error) {
             recordNotRetried(request);
             recordServerError(request, attempt, waited, now);
             return;
@@ -65,6 +68,33 @@ public final class AttemptRecorder {
                 .forEach(earlier -> recordForEjection(request, earlier.attempt(), FailureKind.FAILED, earlier.kind()));
         attempt.nodeStats().recordLatency(waited, now);
         request.forwardingState().hedgeDelayEstimator().recordLatency(waited);
+        if (attempt.isRpc()) {
+            attempt.deferOutcome();
+        } else {
+            recordServed(request, attempt, waited);
+        }
+    }
+
+    /** Counts the response to one attempt of a hedged request, which the client may never receive. */
+    void recordHedgedResponse(ForwardedRequest request, Attempt attempt) {
+        attempt.count(nanoClock.getAsLong() - request.nodeWaitStart(attempt), attempt.isServerError());
+    }
+
+    /** Records the status of an RPC when its response has ended, or the client has canceled it. */
+    void recordResponseEnd(ForwardedRequest request, Attempt attempt) {
+        if (!attempt.takeDeferredOutcome()) {
+            return;
+        }
+        long waited = attempt.countedNanos();
+        if (attempt.isServerError()) {
+            attempt.count(waited, true);
+            recordServerError(request, attempt, waited, nanoClock.getAsLong());
+        } else {
+            recordServed(request, attempt, waited);
+        }
+    }
+
+    private void recordServed(ForwardedRequest request, Attempt attempt, long waited) {
         if (isSlow(request, waited)) {
             meters.recordAttemptFailure(request.cluster().id(), attempt.target().id(), SLOW);
             recordForEjection(request, attempt, FailureKind.SLOW, SLOW);
@@ -89,7 +119,10 @@ public final class AttemptRecorder {
     }
 
     private static String statusKind(Attempt attempt) {
-        return AttemptFailure.FAILURE_STATUS.tag() + "-" + attempt.status().value();
+        OptionalInt fault = attempt.rpcServerFault();
+        return fault.isPresent()
+                ? RpcStatusReader.GRPC_STATUS + "-" + fault.getAsInt()
+                : AttemptFailure.FAILURE_STATUS.tag() + "-" + attempt.status().value();
     }
 
     private void recordForEjection(ForwardedRequest request, Attempt attempt, FailureKind failureKind, String kind) {
@@ -109,6 +142,8 @@ public final class AttemptRecorder {
 
     /** Records a reset or timeout within the response body, when a retry is no longer possible. */
     void recordBodyFailure(ForwardedRequest request, Attempt attempt, AttemptFailure failure) {
+        // This failure is the outcome of an RPC.
+        var _ = attempt.takeDeferredOutcome();
         recordFailure(request, attempt, failure);
         recordNotRetried(request);
     }
@@ -135,11 +170,14 @@ public final class AttemptRecorder {
         if (failure == AttemptFailure.FAILURE_STATUS || failure == AttemptFailure.OVERSIZED_HEAD) {
             stats.markResponded(now);
         }
+        long waited = now - request.nodeWaitStart(attempt);
+        if (failure.isNodeFailure() || failure == AttemptFailure.OVERSIZED_HEAD) {
+            // An attempt that lost to a hedge has not failed. It would have taken at least this long.
+            attempt.count(waited, failure != AttemptFailure.HEDGED);
+        }
         if (!failure.isNodeFailure()) {
             return;
         }
-        long waited = now - request.nodeWaitStart(attempt);
-        stats.recordResponse(waited, true);
         if (responsive) {
             stats.recordLatency(waited, now);
             if (headersTimedOut || isSlow(request, waited)) {
@@ -169,12 +207,22 @@ public final class AttemptRecorder {
                 .forEach(failure -> recordForEjection(request, failure.attempt(), FailureKind.ERROR, failure.kind()));
     }
 
-    /** Records that the client disconnected before the node responded. Only an unusually long wait affects the node. */
-    void recordClientDisconnect(ForwardedRequest request, Attempt attempt) {
+    /**
+     * Records that the gateway stopped waiting for a response, usually because the client disconnected. The wait is a
+     * lower bound of the response time, so only an unusually long one says anything about the node.
+     */
+    void recordAbandoned(ForwardedRequest request, Attempt attempt) {
+        if (request.isWaitingForClient()) {
+            return;
+        }
         long now = nanoClock.getAsLong();
         long waited = now - request.nodeWaitStart(attempt);
-        if (!request.isWaitingForClient() && waited > attempt.nodeStats().latency(now)) {
+        if (waited > attempt.nodeStats().latency(now)) {
             attempt.nodeStats().recordLatency(waited, now);
+        }
+        // Compared with the cluster, because the node's own estimate soon equals the time that clients wait.
+        if (waited > request.meanLatency().toNanos()) {
+            attempt.count(waited, false);
         }
     }
 }

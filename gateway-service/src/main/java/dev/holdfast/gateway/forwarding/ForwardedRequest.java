@@ -411,6 +411,11 @@ public final class ForwardedRequest {
         return forwardingState.hedgeDelayEstimator().hedgeDelay(retries().slowResponseTime());
     }
 
+    /** Returns the mean response time of the cluster, but at most the time after which a response is slow. */
+    Duration meanLatency() {
+        return forwardingState.hedgeDelayEstimator().meanLatency(retries().slowResponseTime());
+    }
+
     /** Applies the stream idle timeout of the route or cluster to the connection that carries the response. */
     Connection withReadTimeout(NodeConnection connection) {
         Optional<Duration> timeout = route().streamIdleTimeout().or(settings().limits()::streamIdleTimeout);

@@ -127,6 +127,9 @@ final class HedgedRequest {
     }
 
     private void onCompleted(InFlight ended, AttemptResult result) {
+        if (result.failure().isEmpty()) {
+            recorder.recordHedgedResponse(request, result.attempt());
+        }
         AttemptResult winner;
         boolean holding = false;
         synchronized (this) {
@@ -199,6 +202,7 @@ final class HedgedRequest {
         timer.dispose();
         for (InFlight loser : losers) {
             loser.subscription().dispose();
+            recorder.recordAbandoned(request, loser.attempt());
             loser.attempt().abandon();
         }
         if (unused != null) {

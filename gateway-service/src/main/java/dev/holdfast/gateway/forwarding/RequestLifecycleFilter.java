@@ -42,8 +42,7 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         ForwardedRequest request = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
         return chain.filter(exchange)
                 .doOnError(RequestRejectedException.class, e -> onRejected(request, e))
-                .doOnError(PrematureCloseException.class, e -> onBodyFailed(request, AttemptFailure.RESET))
-                .doOnError(TimeoutException.class, e -> onBodyFailed(request, AttemptFailure.TIMED_OUT))
+                .doOnError(e -> onError(request, e))
                 .doFinally(signal -> onEnded(request, signal));
     }
 
@@ -52,22 +51,28 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         meters.recordRejection(request.cluster().id(), rejection.reason().tag());
     }
 
-    /** Records that the node closed the connection or timed out within the body, when a retry is no longer possible. */
-    private void onBodyFailed(ForwardedRequest request, AttemptFailure failure) {
+    /** Records that the node's connection broke or timed out within the body, when a retry is no longer possible. */
+    private void onError(ForwardedRequest request, Throwable error) {
         Attempt attempt = request.currentAttempt();
-        if (attempt != null && request.hasResponse()) {
-            recorder.recordBodyFailure(request, attempt, failure);
+        if (attempt == null || !request.hasResponse() || request.clientError() != null) {
+            return;
+        }
+        if (error instanceof TimeoutException) {
+            recorder.recordBodyFailure(request, attempt, AttemptFailure.TIMED_OUT);
+        } else if (error instanceof PrematureCloseException || attempt.hasConnectionFailed()) {
+            recorder.recordBodyFailure(request, attempt, AttemptFailure.RESET);
         }
     }
 
     private void onEnded(ForwardedRequest request, SignalType signal) {
         Attempt last = request.currentAttempt();
         if (last != null) {
+            recorder.recordResponseEnd(request, last);
             if (signal == SignalType.ON_COMPLETE) {
                 last.end();
             } else {
                 if (signal == SignalType.CANCEL && !request.hasResponse()) {
-                    recorder.recordClientDisconnect(request, last);
+                    recorder.recordAbandoned(request, last);
                 }
                 last.abandon();
             }
@@ -95,6 +100,9 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
     }
 
     private static String outcomeTag(Attempt attempt, SignalType signal) {
+        if (attempt.rpcServerFault().isPresent()) {
+            return "5xx";
+        }
         if (signal == SignalType.CANCEL) {
             return "cancelled";
         }

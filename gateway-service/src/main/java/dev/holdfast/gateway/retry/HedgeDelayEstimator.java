@@ -51,4 +51,10 @@ public final class HedgeDelayEstimator {
         long nanos = (long) (current.mean() + DEVIATIONS * current.deviation());
         return Duration.ofNanos(Math.min(Math.max(nanos, MIN_DELAY.toNanos()), max.toNanos()));
     }
+
+    /** Returns the smoothed mean latency: at most {@code max}, which is also the initial value. */
+    public Duration meanLatency(Duration max) {
+        Estimate current = estimate;
+        return current.samples() == 0 ? max : Duration.ofNanos(Math.min((long) current.mean(), max.toNanos()));
+    }
 }

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
@@ -28,7 +29,7 @@ import reactor.netty.NettyPipeline;
  */
 public final class ResponseHandler extends ChannelInboundHandlerAdapter {
 
-    /** Receives the informational responses to one request, on the connection's event loop. */
+    /** Observes the responses to one request, on the connection's event loop. */
     public interface Listener {
 
         /** Called for each 1xx response except 101. */
@@ -41,6 +42,12 @@ public final class ResponseHandler extends ChannelInboundHandlerAdapter {
          * @return false if the request did not ask for an upgrade, which closes the connection
          */
         boolean onUpgrade(ChannelHandlerContext context);
+
+        /** Called before the head or a part of the content of the final response is passed on. */
+        void onResponsePart(HttpObject part);
+
+        /** Called if the connection fails, for example with a reset, before the response is complete. */
+        void onConnectionError();
     }
 
     private @Nullable Listener listener;
@@ -87,8 +94,28 @@ public final class ResponseHandler extends ChannelInboundHandlerAdapter {
         } else {
             awaitingContent =
                     message instanceof HttpResponse head && !(message instanceof HttpContent) && !isUpgrade(head);
+            notifyListener(message);
             context.fireChannelRead(message);
         }
+    }
+
+    private void notifyListener(Object message) {
+        Listener current = listener;
+        if (message instanceof LastHttpContent || (message instanceof HttpResponse head && isUpgrade(head))) {
+            // An idle pooled connection must not retain its last request.
+            listener = null;
+        }
+        if (current != null && message instanceof HttpObject part) {
+            current.onResponsePart(part);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (listener != null) {
+            listener.onConnectionError();
+        }
+        context.fireExceptionCaught(cause);
     }
 
     private boolean accept(ChannelHandlerContext context, HttpResponse head) {
@@ -99,8 +126,6 @@ public final class ResponseHandler extends ChannelInboundHandlerAdapter {
             }
             return true;
         }
-        // An idle pooled connection must not retain its last request.
-        listener = null;
         return !isUpgrade(head) || (current != null && current.onUpgrade(context));
     }
 

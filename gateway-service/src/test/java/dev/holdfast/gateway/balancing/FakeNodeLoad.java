@@ -18,4 +18,9 @@ record FakeNodeLoad(IntSupplier inFlight, double nanos) implements NodeLoad {
     public double latency(long now) {
         return nanos;
     }
+
+    @Override
+    public double errorRate() {
+        return 0;
+    }
 }

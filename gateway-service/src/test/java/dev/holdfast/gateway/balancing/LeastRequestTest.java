@@ -143,6 +143,11 @@ class LeastRequestTest {
             public double latency(long now) {
                 return latency.estimateAt(now);
             }
+
+            @Override
+            public double errorRate() {
+                return 0;
+            }
         }
 
         Simulation(long seed, int size, int requestsPerSecond) {

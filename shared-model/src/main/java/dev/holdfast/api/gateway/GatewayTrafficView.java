@@ -49,7 +49,7 @@ public record GatewayTrafficView(
      * @param cluster cluster ID
      * @param region destination region
      * @param responses cumulative number of completed attempts, including those without a response
-     * @param errors cumulative number of attempts with a 5xx status or no response
+     * @param errors cumulative number of attempts with a 5xx status, a gRPC server fault, no response or a broken body
      * @param totalLatency cumulative response time of all attempts
      */
     public record Forwarded(ClusterId cluster, RegionId region, long responses, long errors, Duration totalLatency) {}

@@ -12,10 +12,13 @@ import java.time.Duration;
  * @param node node ID
  * @param takesTraffic whether the routing table allows new requests to the node
  * @param inFlight number of in-flight requests and open connections
- * @param responses cumulative number of completed attempts, including those without a response
- * @param errors cumulative number of attempts with a 5xx status or no response
+ * @param responses cumulative number of attempts that received response headers, failed, or were abandoned after an
+ *     unusually long wait
+ * @param errors cumulative number of those attempts with a 5xx status, a gRPC server fault, no response or a broken
+ *     body. A stream can become an error long after it was counted in {@code responses}.
  * @param totalLatency cumulative response time of all attempts
- * @param latency cumulative distribution of the response times of the attempts that were not errors
+ * @param latency cumulative distribution of the time to the response headers, or until the attempt was abandoned.
+ *     An attempt is removed when it becomes an error.
  * @param ejected whether this gateway has ejected the node
  */
 public record NodeTrafficView(
