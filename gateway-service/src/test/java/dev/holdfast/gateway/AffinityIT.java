@@ -1,9 +1,11 @@
 package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.traffic.HashKey;
 import java.net.http.HttpRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,6 +55,24 @@ class AffinityIT {
     void hashesByClientAddressByDefault() {
         gateway.declare(TestSettings.withAffinity(Optional.empty()), nodes);
         assertThat(servedBy("X-Other", "1")).isEqualTo(servedBy("X-Other", "2")).hasSize(1);
+    }
+
+    /** Polling clients behind one NAT address lose their sessions if a request reaches another node. */
+    @Test
+    void keepsConcurrentLongPollsOfOneAddressOnOneNode() {
+        gateway.declare(TestSettings.withAffinity(Optional.empty()), nodes);
+        nodes.forEach(node -> node.setBehavior(TestNode.hanging()));
+        List<RawClient> clients = new ArrayList<>();
+        try {
+            for (int i = 0; i < 40; i++) {
+                clients.add(new RawClient(gateway).send(RawClient.lines("GET /poll HTTP/1.1", "Host: shop", "")));
+            }
+            await().until(() -> TestNode.requestCount(nodes) == clients.size());
+
+            assertThat(nodes).extracting(TestNode::requestCount).containsExactlyInAnyOrder(clients.size(), 0, 0);
+        } finally {
+            clients.forEach(RawClient::close);
+        }
     }
 
     private Set<String> servedBy(String header, String value) {

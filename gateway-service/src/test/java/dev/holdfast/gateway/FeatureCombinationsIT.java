@@ -69,6 +69,7 @@ class FeatureCombinationsIT {
                     settings.balancing(new Balancing(
                             BalancingPolicy.WEIGHTED_ROUND_ROBIN,
                             Optional.empty(),
+                            Optional.empty(),
                             0,
                             false,
                             Duration.ZERO,

@@ -53,6 +53,7 @@ class NodeSelectionIT {
                 TestSettings.with(new Balancing(
                         BalancingPolicy.WEIGHTED_ROUND_ROBIN,
                         Optional.empty(),
+                        Optional.empty(),
                         50,
                         true,
                         Duration.ZERO,
@@ -172,6 +173,7 @@ class NodeSelectionIT {
     private static HttpClusterSpec sticky() {
         return TestSettings.with(new Balancing(
                 BalancingPolicy.WEIGHTED_ROUND_ROBIN,
+                Optional.empty(),
                 Optional.empty(),
                 50,
                 false,

@@ -68,6 +68,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
                         .balancing(new Balancing(
                                 BalancingPolicy.LEAST_REQUEST,
                                 Optional.empty(),
+                                Optional.empty(),
                                 50,
                                 false,
                                 Duration.ofSeconds(5),

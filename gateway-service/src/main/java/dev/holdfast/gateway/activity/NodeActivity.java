@@ -34,7 +34,8 @@ public interface NodeActivity {
     /**
      * A failed attempt.
      *
-     * @param kind the failure type, such as {@code refused}, {@code reset}, {@code timeout}, {@code status-503} or {@code grpc-status-13}
+     * @param kind the failure type, such as {@code refused}, {@code reset}, {@code timeout}, {@code status-503} or
+     *     {@code grpc-status-13}
      */
     record ObservedFailure(Instant at, String kind) {}
 }

@@ -3,32 +3,46 @@ package dev.holdfast.gateway.balancing;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Maps a key to the same target on every gateway, by weighted rendezvous hashing. When a target is added or removed,
- * only its own keys move. A busy target is skipped if it would exceed its share of the in-flight requests by more than
- * 25% (consistent hashing with bounded loads, Mirrokni et al., 2016).
+ * only its own keys move. With a balance factor, a target is skipped if it would exceed its share of the in-flight
+ * requests by that factor (consistent hashing with bounded loads, Mirrokni et al., 2016). Its requests stay within its
+ * release, so that they do not add to the share of a canary.
  */
 final class ConsistentHash implements TargetSelector {
-
-    private static final double MAX_LOAD_FACTOR = 1.25;
 
     /** The load bound is never lower than this, so that concurrent requests of one user stay on the same node. */
     static final int MIN_LOAD_BOUND = 10;
 
     private final Target[] targets;
     private final NodeLoad[] loads;
+    private final Optional<Integer> balanceFactor;
 
-    ConsistentHash(List<Target> targets, Function<Target, NodeLoad> loads) {
+    /** @param balanceFactor the load bound as a percentage of a target's share; empty for no bound */
+    ConsistentHash(List<Target> targets, Function<Target, NodeLoad> loads, Optional<Integer> balanceFactor) {
         this.targets = targets.toArray(Target[]::new);
         this.loads = targets.stream().map(loads).toArray(NodeLoad[]::new);
+        this.balanceFactor = balanceFactor;
     }
 
     @Override
     public @Nullable Target pick(long key, Predicate<Target> allowed) {
+        Target best = highestScoring(key, i -> allowed.test(targets[i]));
+        if (best == null || balanceFactor.isEmpty()) {
+            return best;
+        }
+        Target bounded = pickWithinBound(key, allowed.and(best::hasSameRelease), balanceFactor.get());
+        // At least one target has capacity, unless requests have arrived since the count.
+        return bounded == null ? best : bounded;
+    }
+
+    private @Nullable Target pickWithinBound(long key, Predicate<Target> allowed, int percent) {
         double totalWeight = 0;
         int totalRequests = 1; // Include this request.
         for (int i = 0; i < targets.length; i++) {
@@ -37,29 +51,27 @@ final class ConsistentHash implements TargetSelector {
                 totalRequests += loads[i].outstanding();
             }
         }
+        double totalBound = percent / 100.0 * totalRequests;
+        double weights = totalWeight;
+        return highestScoring(
+                key,
+                i -> allowed.test(targets[i])
+                        && loads[i].outstanding()
+                                < Math.max(MIN_LOAD_BOUND, totalBound * targets[i].weight() / weights));
+    }
+
+    private @Nullable Target highestScoring(long key, IntPredicate eligible) {
         Target best = null;
-        Target bestWithCapacity = null;
         double highest = 0;
-        double highestWithCapacity = 0;
         for (int i = 0; i < targets.length; i++) {
             Target target = targets[i];
-            double score = allowed.test(target) ? -target.weight() / Math.log(unitHash(key, target.id())) : 0;
+            double score = eligible.test(i) ? -target.weight() / Math.log(unitHash(key, target.id())) : 0;
             if (score > highest) {
                 best = target;
                 highest = score;
             }
-            if (score > highestWithCapacity
-                    && hasCapacity(loads[i].outstanding(), totalRequests * target.weight() / totalWeight)) {
-                bestWithCapacity = target;
-                highestWithCapacity = score;
-            }
         }
-        // At least one target has capacity, unless requests have arrived since the count.
-        return bestWithCapacity == null ? best : bestWithCapacity;
-    }
-
-    private static boolean hasCapacity(int outstanding, double share) {
-        return outstanding < Math.max(MIN_LOAD_BOUND, Math.ceil(MAX_LOAD_FACTOR * share));
+        return best;
     }
 
     /** Hashes the key to a value between 0 and 1, equal in every process and independent of the node scores. */

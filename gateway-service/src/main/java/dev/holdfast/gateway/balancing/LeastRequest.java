@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Power of two choices: picks two distinct targets at random by weight, and uses the second only if the first is
  * expected to be significantly slower. The estimate combines latency (see {@link PeakEwmaLatency}) and in-flight
  * requests per weight.
+ *
+ * <p>Both targets run the same release, so weights alone decide the share of a canary. Otherwise a slow canary would
+ * get too few requests to be analyzed, and a fast one more than its step allows.
  */
 final class LeastRequest implements TargetSelector {
 
@@ -25,7 +28,11 @@ final class LeastRequest implements TargetSelector {
      */
     private static final double MAX_LATENCY_RATIO = 16;
 
+    /** A target whose error rate is higher by more than this may be faster only because it fails. */
+    private static final double ERROR_RATE_TOLERANCE = 0.1;
+
     private final Target[] targets;
+    private final boolean singleRelease;
     private final NodeLoad[] loads;
     private final double averageWeight;
     private final Supplier<RandomGenerator> random;
@@ -37,6 +44,7 @@ final class LeastRequest implements TargetSelector {
             Supplier<RandomGenerator> random,
             LongSupplier nanoClock) {
         this.targets = targets.toArray(Target[]::new);
+        this.singleRelease = targets.stream().allMatch(target -> target.hasSameRelease(targets.getFirst()));
         this.loads = targets.stream().map(loads).toArray(NodeLoad[]::new);
         this.averageWeight = targets.stream().mapToInt(Target::weight).average().orElse(1);
         this.random = random;
@@ -49,8 +57,13 @@ final class LeastRequest implements TargetSelector {
         if (first < 0) {
             return null;
         }
-        int second = pickWeightedRandom(allowed, first);
-        return targets[second >= 0 && isClearlySlower(first, second) ? second : first];
+        int second = pickWeightedRandom(singleRelease ? allowed : allowed.and(targets[first]::hasSameRelease), first);
+        return targets[
+                second >= 0 && isClearlySlower(first, second) && !failsMoreOften(second, first) ? second : first];
+    }
+
+    private boolean failsMoreOften(int one, int other) {
+        return loads[one].errorRate() > loads[other].errorRate() + ERROR_RATE_TOLERANCE;
     }
 
     private int pickWeightedRandom(Predicate<Target> allowed, int except) {

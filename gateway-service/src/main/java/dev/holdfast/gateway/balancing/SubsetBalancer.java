@@ -217,8 +217,7 @@ final class SubsetBalancer {
 
     private TierSelector buildTierSelector(
             Candidates candidates, Balancing balancing, @Nullable TierSelector previous) {
-        ZoneAwareRouting.PolicyFactory factory =
-                (targets, before) -> createSelector(balancing.policy(), targets, before);
+        ZoneAwareRouting.PolicyFactory factory = (targets, before) -> createSelector(balancing, targets, before);
         // In panic mode the capacity of each zone is unknown.
         boolean preferZone = balancing.preferZone() && !candidates.panic();
         Optional<Locality> locality = preferZone ? context.locality() : Optional.empty();
@@ -237,12 +236,13 @@ final class SubsetBalancer {
     }
 
     private TargetSelector createSelector(
-            BalancingPolicy policy, List<Target> targets, @Nullable TargetSelector previous) {
-        return switch (policy) {
+            Balancing balancing, List<Target> targets, @Nullable TargetSelector previous) {
+        return switch (balancing.policy()) {
             case WEIGHTED_ROUND_ROBIN -> new WeightedRoundRobin(targets, previous);
             case LEAST_REQUEST ->
                 new LeastRequest(targets, target -> loadOf(target.id()), context.random(), context.nanoClock());
-            case CONSISTENT_HASH -> new ConsistentHash(targets, target -> loadOf(target.id()));
+            case CONSISTENT_HASH ->
+                new ConsistentHash(targets, target -> loadOf(target.id()), balancing.hashBalanceFactor());
         };
     }
 

@@ -125,6 +125,7 @@ public final class GlobalGatewayStateMapper {
         return new Balancing(
                 gateways.policy(),
                 gateways.hashKey(),
+                gateways.hashBalanceFactor(),
                 gateways.panicThreshold(),
                 gateways.preferZone(),
                 gateways.slowStart(),

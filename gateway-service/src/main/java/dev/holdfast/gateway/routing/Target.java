@@ -1,10 +1,12 @@
 package dev.holdfast.gateway.routing;
 
+import dev.holdfast.api.feed.FeedNode;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A serving node: enabled, synchronized, and with a positive weight.
@@ -30,5 +32,10 @@ public record Target(
 
     public Locality locality() {
         return new Locality(region, zone);
+    }
+
+    /** Returns whether both nodes run the same release, or neither has a release label. */
+    public boolean hasSameRelease(Target other) {
+        return Objects.equals(labels.get(FeedNode.RELEASE_LABEL), other.labels.get(FeedNode.RELEASE_LABEL));
     }
 }

@@ -71,8 +71,8 @@ class BalancingTest {
     @Test
     void consistentHashRemapsOnlyKeysOfRemovedNode() {
         List<Target> four = targets(List.of(1, 1, 1, 2));
-        ConsistentHash before = new ConsistentHash(four, FakeNodeLoad.IDLE);
-        ConsistentHash after = new ConsistentHash(four.subList(1, 4), FakeNodeLoad.IDLE);
+        ConsistentHash before = new ConsistentHash(four, FakeNodeLoad.IDLE, Optional.empty());
+        ConsistentHash after = new ConsistentHash(four.subList(1, 4), FakeNodeLoad.IDLE, Optional.empty());
         Map<Target, Integer> picks = new HashMap<>();
         for (long key = 0; key < 10_000; key++) {
             Target target = Objects.requireNonNull(before.pick(key, any -> true));
@@ -93,7 +93,9 @@ class BalancingTest {
         List<Target> targets = targets(weights);
         Map<NodeId, Integer> outstanding = new HashMap<>();
         ConsistentHash policy = new ConsistentHash(
-                targets, target -> new FakeNodeLoad(() -> outstanding.getOrDefault(target.id(), 0), 0));
+                targets,
+                target -> new FakeNodeLoad(() -> outstanding.getOrDefault(target.id(), 0), 0),
+                Optional.of(125));
         double sum = weights.stream().mapToInt(Integer::intValue).sum();
         for (int request = 1; request <= 200; request++) {
             Target target = Objects.requireNonNull(policy.pick(key, any -> true));

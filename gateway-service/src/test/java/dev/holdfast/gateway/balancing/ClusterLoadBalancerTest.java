@@ -3,12 +3,15 @@ package dev.holdfast.gateway.balancing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.holdfast.gateway.activity.NodeStats;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
@@ -39,6 +42,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
@@ -54,6 +58,7 @@ class ClusterLoadBalancerTest {
     private static final Balancing WITH_SLOW_START = new Balancing(
             BalancingPolicy.WEIGHTED_ROUND_ROBIN,
             Optional.empty(),
+            Optional.empty(),
             50,
             false,
             Duration.ofSeconds(100),
@@ -63,6 +68,7 @@ class ClusterLoadBalancerTest {
     private final RoutingTableHolder table = new RoutingTableHolder();
     private final AtomicLong now = new AtomicLong();
     private final OutlierDetector outlierDetector = new OutlierDetector(Clock.systemUTC(), now::get);
+    private final NodeStatsRegistry stats = new NodeStatsRegistry(table, outlierDetector, node -> 0);
     private List<RegionId> nearest = List.of();
     private long revision;
 
@@ -102,8 +108,8 @@ class ClusterLoadBalancerTest {
             value = BalancingPolicy.class,
             names = {"WEIGHTED_ROUND_ROBIN", "LEAST_REQUEST"})
     void prefersLocalZoneAndSpillsOverExcess(BalancingPolicy policy) {
-        Balancing balancing =
-                new Balancing(policy, Optional.empty(), 0, true, Duration.ZERO, Optional.empty(), Optional.empty());
+        Balancing balancing = new Balancing(
+                policy, Optional.empty(), Optional.empty(), 0, true, Duration.ZERO, Optional.empty(), Optional.empty());
         ClusterLoadBalancer near = balancer(Optional.of(new Locality(new RegionId("r"), new ZoneId("a"))));
         ClusterLoadBalancer elsewhere = balancer(Optional.of(new Locality(new RegionId("r"), new ZoneId("c"))));
         List<Node> nodes = List.of(in("a", "a1"), in("b", "b1"), in("b", "b2"), in("a", "a2"));
@@ -216,6 +222,7 @@ class ClusterLoadBalancerTest {
     void keepsStickySessionWhileNodeIsAvailable() {
         Balancing balancing = new Balancing(
                 BalancingPolicy.WEIGHTED_ROUND_ROBIN,
+                Optional.empty(),
                 Optional.empty(),
                 50,
                 false,
@@ -395,6 +402,7 @@ class ClusterLoadBalancerTest {
         Balancing balancing = new Balancing(
                 BalancingPolicy.WEIGHTED_ROUND_ROBIN,
                 Optional.empty(),
+                Optional.empty(),
                 0,
                 false,
                 Duration.ZERO,
@@ -422,6 +430,115 @@ class ClusterLoadBalancerTest {
         assertThat(picks(balancer, fromUs)).containsOnlyKeys("eu1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"LEAST_REQUEST, 1", "LEAST_REQUEST, 2000", "WEIGHTED_ROUND_ROBIN, 1", "CONSISTENT_HASH, 1"})
+    void givesCanaryItsWeightedShareAtAnyLatency(BalancingPolicy policy, long canaryMillis) {
+        declare(new Balancing(policy, Optional.empty(), 50), canaryAndTwoOldNodes(), 3);
+        recordResponses("a", 50, false);
+        recordResponses("b", canaryMillis, false);
+        recordResponses("c", 50, false);
+
+        assertThat(shareOfB(balancer(Optional.empty()))).isCloseTo(0.1, within(0.02));
+    }
+
+    @Test
+    void keepsOverflowOfBoundedHashWithinRelease() {
+        Balancing bounded = new Balancing(
+                BalancingPolicy.CONSISTENT_HASH,
+                Optional.empty(),
+                Optional.of(125),
+                50,
+                false,
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty());
+        declare(bounded, canaryAndTwoOldNodes(), 3);
+        for (int i = 0; i < 100; i++) {
+            assertThat(stats.of(new NodeId("a"), CLUSTER).tryBeginRequest(100)).isTrue();
+        }
+        ClusterLoadBalancer balancer = balancer(Optional.empty());
+
+        assertThat(picks(balancer)).containsOnlyKeys("b", "c");
+        assertThat(shareOfB(balancer)).isCloseTo(0.1, within(0.02));
+    }
+
+    @Test
+    void avoidsSlowNodeWithinRelease() {
+        declare(new Balancing(BalancingPolicy.LEAST_REQUEST, Optional.empty(), 50), canaryAndTwoOldNodes(), 3);
+        recordResponses("a", 2000, false);
+        recordResponses("c", 50, false);
+
+        assertThat(picks(balancer(Optional.empty()))).containsOnlyKeys("b", "c");
+    }
+
+    @Test
+    void doesNotDivertRequestsToNodeThatFailsFast() {
+        List<Node> nodes = List.of(node("a", 0).withWeight(9), node("b", 0));
+        declare(new Balancing(BalancingPolicy.LEAST_REQUEST, Optional.empty(), 50), nodes, 2);
+        ClusterLoadBalancer balancer = balancer(Optional.empty());
+        recordResponses("a", 50, false);
+
+        recordResponses("b", 1, true);
+        assertThat(shareOfB(balancer)).isCloseTo(0.1, within(0.02));
+
+        recordResponses("b", 1, false);
+        assertThat(shareOfB(balancer)).isGreaterThan(0.9);
+    }
+
+    @ParameterizedTest
+    @EnumSource(BalancingPolicy.class)
+    void neverSelectsNodeWithWeightZero(BalancingPolicy policy) {
+        StickyCookie cookie = new StickyCookie("node", Optional.empty(), StickyCookie.Scope.NODE);
+        Balancing balancing = new Balancing(
+                policy,
+                Optional.empty(),
+                Optional.empty(),
+                50,
+                false,
+                Duration.ZERO,
+                Optional.of(cookie),
+                Optional.empty());
+        ClusterLoadBalancer balancer = balancer(Optional.empty());
+        NodeId b = new NodeId("b");
+        NodeRequest sticky = newRequest(0, AttemptedNodes.NONE, Map.of(), SessionToken.of(CLUSTER, b));
+        NodeRequest bound = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, null, b);
+        declare(balancing, List.of(node("b", 0), node("a", 0)), 2);
+        assertThat(picks(balancer, sticky)).containsOnlyKeys("b");
+
+        for (int healthy : List.of(2, 1, 0)) {
+            declare(balancing, List.of(node("b", 0).withWeight(0), node("a", 0)), healthy);
+
+            assertThat(balancer.isInPanic()).isEqualTo(healthy < 2);
+            assertThat(picks(balancer)).containsOnlyKeys("a");
+            assertThat(picks(balancer, sticky)).containsOnlyKeys("a");
+            assertThat(picks(balancer, bound)).containsOnlyKeys("a");
+            AttemptedNodes attempted =
+                    AttemptedNodes.NONE.with(pick(balancer, sticky).target());
+            assertThat(balancer.hasUntried(newRequest(0, attempted, Map.of(), null)))
+                    .isFalse();
+        }
+    }
+
+    /** Returns nodes of which {@code b} runs a new release with a tenth of the weight. */
+    private static List<Node> canaryAndTwoOldNodes() {
+        return List.of(
+                TestClusters.node("a", 0, Map.of("release", "1"), AdminState.ENABLED)
+                        .withWeight(45),
+                TestClusters.node("b", 0, Map.of("release", "2"), AdminState.ENABLED)
+                        .withWeight(10),
+                TestClusters.node("c", 0, Map.of("release", "1"), AdminState.ENABLED)
+                        .withWeight(45));
+    }
+
+    private void recordResponses(String node, long millis, boolean error) {
+        NodeStats load = stats.of(new NodeId(node), CLUSTER);
+        long nanos = Duration.ofMillis(millis).toNanos();
+        for (int i = 0; i < 30; i++) {
+            load.recordResponse(nanos, error);
+            load.recordLatency(nanos, now.get());
+        }
+    }
+
     private static Balancing preferring(RegionPolicy policy, List<RegionId> order) {
         return Balancing.DEFAULT.with(new RegionPreference(policy, order, Map.of()));
     }
@@ -431,13 +548,7 @@ class ClusterLoadBalancerTest {
         return new ClusterLoadBalancer(
                 CLUSTER,
                 new ClusterLoadBalancer.BalancerContext(
-                        table,
-                        outlierDetector,
-                        (node, cluster) -> new FakeNodeLoad(() -> 0, 0),
-                        () -> random,
-                        now::get,
-                        locality,
-                        () -> nearest));
+                        table, outlierDetector, stats::of, () -> random, now::get, locality, () -> nearest));
     }
 
     private void declare(Balancing balancing, List<Node> nodes, int healthy) {

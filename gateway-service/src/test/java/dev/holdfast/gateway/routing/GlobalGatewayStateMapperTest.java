@@ -184,6 +184,7 @@ class GlobalGatewayStateMapperTest {
                 new Balancing(
                         BalancingPolicy.WEIGHTED_ROUND_ROBIN,
                         Optional.empty(),
+                        Optional.empty(),
                         50,
                         false,
                         Duration.ZERO,

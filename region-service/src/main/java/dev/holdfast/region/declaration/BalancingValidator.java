@@ -21,10 +21,10 @@ public final class BalancingValidator {
         Balancing balancing = declared.balancing();
         if (balancing.policy() == BalancingPolicy.CONSISTENT_HASH) {
             checkConsistentHashConflicts(balancing, violations);
-        } else if (balancing.hashKey().isPresent()) {
-            violations.add(
-                    "balancing.hashKey",
-                    "applies only to the CONSISTENT_HASH policy; set that policy or remove this field");
+        } else {
+            String message = "applies only to the CONSISTENT_HASH policy; set that policy or remove this field";
+            balancing.hashKey().ifPresent(_ -> violations.add("balancing.hashKey", message));
+            balancing.hashBalanceFactor().ifPresent(_ -> violations.add("balancing.hashBalanceFactor", message));
         }
         balancing.regions().ifPresent(regions -> checkRegions(regions, existing, violations));
         checkRoutes(declared.routes(), declared.hasPrimary(), violations);

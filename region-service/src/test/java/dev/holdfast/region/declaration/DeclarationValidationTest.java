@@ -53,6 +53,7 @@ class DeclarationValidationTest {
                 "{'id': 'cart'}                                                      | id",
                 "{'check': {'interval': '1s', 'timeout': '1001ms'}}                  | check.timeout",
                 "{'balancing': {'hashKey': {'header': 'X-User'}}}                    | balancing.hashKey",
+                "{'balancing': {'hashBalanceFactor': 150}}                           | balancing.hashBalanceFactor",
                 "{'balancing': {'policy': 'CONSISTENT_HASH', 'hashKey': {'header': 'a', 'cookie': 'b'}}} | balancing.hashKey.cookie",
                 "{'balancing': {'policy': 'CONSISTENT_HASH', 'preferZone': true}}    | balancing.preferZone",
                 "{'balancing': {'policy': 'CONSISTENT_HASH', 'stickyCookie': {'name': 'a'}}} | balancing.stickyCookie",

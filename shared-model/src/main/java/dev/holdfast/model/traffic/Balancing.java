@@ -15,6 +15,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *
  * @param policy load balancing algorithm. Defaults to {@code WEIGHTED_ROUND_ROBIN}.
  * @param hashKey request attribute hashed by {@code CONSISTENT_HASH}. Defaults to the client address.
+ * @param hashBalanceFactor percentage of its share of the in-flight requests above which {@code CONSISTENT_HASH} skips
+ *     a node, such as 150. Skipping breaks session affinity. Defaults to no limit.
  * @param panicThreshold percentage of available nodes below which traffic goes to all serving nodes, regardless of
  *     health. 0 disables it. Defaults to {@code 50}.
  * @param preferZone whether gateways prefer nodes in their own zone, as capacity allows. Defaults to {@code false}.
@@ -25,6 +27,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
 public record Balancing(
         BalancingPolicy policy,
         Optional<@Valid HashKey> hashKey,
+        Optional<@Min(100) @Max(10_000) Integer> hashBalanceFactor,
         @Min(0) @Max(100) Integer panicThreshold,
         Boolean preferZone,
         @DurationMin(millis = 0) @DurationMax(hours = 1) Duration slowStart,
@@ -40,14 +43,29 @@ public record Balancing(
         slowStart = requireNonNullElse(slowStart, Duration.ZERO);
     }
 
-    /** Creates settings without zone preference, slow start or sticky cookie. */
+    /** Creates settings without a load bound, zone preference, slow start or sticky cookie. */
     public Balancing(BalancingPolicy policy, Optional<HashKey> hashKey, Integer panicThreshold) {
-        this(policy, hashKey, panicThreshold, false, Duration.ZERO, Optional.empty(), Optional.empty());
+        this(
+                policy,
+                hashKey,
+                Optional.empty(),
+                panicThreshold,
+                false,
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns a copy with this region preference. */
     public Balancing with(RegionPreference preference) {
         return new Balancing(
-                policy, hashKey, panicThreshold, preferZone, slowStart, stickyCookie, Optional.of(preference));
+                policy,
+                hashKey,
+                hashBalanceFactor,
+                panicThreshold,
+                preferZone,
+                slowStart,
+                stickyCookie,
+                Optional.of(preference));
     }
 }

@@ -8,6 +8,6 @@ public enum BalancingPolicy {
      * Draws two nodes by weight and selects the one expected to finish sooner, based on latency and in-flight requests.
      */
     LEAST_REQUEST,
-    /** Selects the same node for the same {@link HashKey}, unless that node has a much higher load than the others. */
+    /** Selects the same node for the same {@link HashKey}. */
     CONSISTENT_HASH
 }
