@@ -54,6 +54,7 @@ class ImportedWorkTest {
                 new ClusterId("shop"),
                 2,
                 new Release("2", Optional.empty(), List.of("run"), Map.of(), Optional.empty()),
+                Map.of(),
                 RolloutPlan.DEFAULT,
                 DeploymentState.RUNNING,
                 Map.of(new RegionId("eu"), Rollout.waiting(Optional.of(1L), Instant.EPOCH)),

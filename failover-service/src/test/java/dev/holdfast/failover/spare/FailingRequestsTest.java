@@ -3,7 +3,6 @@ package dev.holdfast.failover.spare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.gateway.GatewayTrafficApi;
-import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
@@ -20,6 +19,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.SpareSettings;
+import dev.holdfast.model.traffic.LatencyHistogram;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -96,7 +96,6 @@ class FailingRequestsTest {
                     0,
                     responses.merge(node, sent, Long::sum),
                     errors.merge(node, failed, Long::sum),
-                    Duration.ZERO,
                     LatencyHistogram.EMPTY,
                     ejected.contains(node));
         }

@@ -1,12 +1,12 @@
 package dev.holdfast.gateway.activity;
 
-import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.balancing.NodeLoad;
 import dev.holdfast.gateway.balancing.PeakEwmaLatency;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.traffic.LatencyHistogram;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,7 +2,6 @@ package dev.holdfast.gateway.activity;
 
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
-import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.ejection.OutlierDetector;
@@ -15,7 +14,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
-import java.time.Duration;
+import dev.holdfast.model.traffic.LatencyHistogram;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -141,7 +140,6 @@ public final class NodeStatsRegistry implements NodeActivity {
                 now.outstanding() + now.connections(),
                 stats.stream().mapToLong(NodeStats::responses).sum(),
                 errors,
-                stats.stream().map(NodeStats::totalLatency).reduce(Duration.ZERO, Duration::plus),
                 stats.stream().map(NodeStats::latencyHistogram).reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus),
                 now.ejectedUntil().isPresent());
     }

@@ -37,6 +37,7 @@ public final class SampleNode {
     private final AtomicLong faultyResponses = new AtomicLong();
     private volatile Optional<Integer> fault = Optional.empty();
     private volatile Optional<Integer> healthFault = Optional.empty();
+    private volatile int delayMillis;
 
     /**
      * Binds the port. Port 0 selects a free one.
@@ -57,7 +58,8 @@ public final class SampleNode {
 
     /**
      * Runs a node. The arguments are name, zone and port. The environment variable {@code BIND_ADDRESS} sets the listen
-     * address (default: loopback), and {@code FAULT} an error status to respond with from the start.
+     * address (default: loopback), {@code FAULT} an error status to respond with from the start, and
+     * {@code DELAY_MILLIS} a delay before each response except health checks.
      *
      * @throws IOException if the address cannot be resolved or bound, as when the port is in use
      */
@@ -74,6 +76,7 @@ public final class SampleNode {
         node.fault = Optional.ofNullable(System.getenv("FAULT"))
                 .filter(SampleNode::isStatusOrNone)
                 .flatMap(SampleNode::statusOrNone);
+        node.delayMillis = Integer.parseInt(System.getenv().getOrDefault("DELAY_MILLIS", "0"));
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop));
         node.start();
         System.out.println(node.name + " is listening on port " + node.port());
@@ -107,6 +110,7 @@ public final class SampleNode {
 
     private void sendDefaultResponse(HttpExchange exchange) throws IOException {
         requests.incrementAndGet();
+        sleep(delayMillis);
         Optional<Integer> current = fault;
         if (current.isPresent()) {
             faultyResponses.incrementAndGet();

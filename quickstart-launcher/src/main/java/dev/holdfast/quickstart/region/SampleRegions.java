@@ -160,6 +160,7 @@ public final class SampleRegions {
         ObjectNode application = JSON.createObjectNode();
         ObjectNode regions = application.putObject("regions");
         layout.regionNames().forEach(region -> regions.putObject(region).put("nodes", INSTANCES));
+        application.putObject("rollout").put("bakeTime", "30s");
         return application;
     }
 
@@ -176,6 +177,12 @@ public final class SampleRegions {
         release.putObject("artifact").put("url", artifactUrl.toString()).put("sha256", artifactSha256);
         ArrayNode command = release.putArray("command");
         SampleNodes.command("{artifact}", "{node}", "{region}", "{port}").forEach(command::add);
+        // The quickstart sends no requests of its own.
+        ObjectNode rollout = deployment.putObject("rollout").put("bakeTime", "0s");
+        rollout.putObject("strategy")
+                .put("minReadyTime", "0s")
+                .putObject("analysis")
+                .put("requireTraffic", false);
         return deployment;
     }
 }

@@ -81,6 +81,11 @@ final class NodeTrafficPoller {
         }
     }
 
+    /** Returns whether the first poll of each gateway has succeeded or failed. */
+    boolean hasPolled(ClusterId cluster) {
+        return gateways.get().keySet().stream().allMatch(gateway -> results.containsKey(new PollKey(gateway, cluster)));
+    }
+
     /** Returns the given nodes that every gateway reports as drained. */
     Set<NodeId> drainedNodes(ClusterId cluster, Collection<NodeId> nodes) {
         return gateways.get().isEmpty()

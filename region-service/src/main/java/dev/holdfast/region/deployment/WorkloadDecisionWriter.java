@@ -7,7 +7,6 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.region.deployment.decision.WorkloadDecider;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.model.Deployment;
-import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.Rollout;
@@ -58,17 +57,8 @@ final class WorkloadDecisionWriter {
                 .map(next -> next.state()
                                 == previousDeployment().map(Deployment::state).orElse(next.state())
                         ? EventType.DEPLOYMENT_CHANGED
-                        : eventType(next.state()))
+                        : next.state().eventType())
                 .orElse(EventType.INSTANCES_CHANGED);
-    }
-
-    private static EventType eventType(DeploymentState entered) {
-        return switch (entered) {
-            case SUCCEEDED -> EventType.DEPLOYMENT_SUCCEEDED;
-            case FAILED -> EventType.DEPLOYMENT_FAILED;
-            case ABORTED -> EventType.DEPLOYMENT_ABORTED;
-            case RUNNING, PAUSED, HALTED, ROLLING_BACK -> EventType.DEPLOYMENT_CHANGED;
-        };
     }
 
     private Optional<Deployment> previousDeployment() {
@@ -85,7 +75,7 @@ final class WorkloadDecisionWriter {
             }
             new TreeMap<>(next.regions()).forEach((region, rollout) -> {
                 if (!rollout.equals(previous.regions().get(region))) {
-                    parts.add(region + " " + describe(rollout));
+                    parts.add(region + " " + describe(rollout) + describeAnalysis(rollout));
                 }
             });
         });
@@ -117,18 +107,33 @@ final class WorkloadDecisionWriter {
     }
 
     private static String describe(Rollout rollout) {
+        if (rollout.catchingUp() && rollout.failure().isEmpty()) {
+            return rollout.hasEnded() ? "is catching up" : "is skipped because it was off";
+        }
         String ready = rollout.ready() + " ready";
         return switch (rollout.phase()) {
             case WAITING -> "is waiting";
             case DEPLOYING ->
-                "is deploying, " + ready + (rollout.share() > 0 ? ", " + rollout.share() + "% of the traffic" : "");
+                "is deploying, " + ready
+                        + (rollout.actualShare() > 0 ? ", " + rollout.actualShare() + "% of the traffic" : "");
+            case BAKING -> "is baking";
             case AWAITING_SCALE_DOWN -> "runs the new release and retains the previous one until scale-down";
             case DONE -> "runs the new release";
             case ROLLING_BACK ->
                 "is rolling back"
                         + rollout.failure().map(reason -> ": " + reason).orElse("");
-            case ROLLED_BACK -> "has rolled back";
+            case ROLLED_BACK ->
+                "has rolled back"
+                        + rollout.failure().map(reason -> ": " + reason).orElse("");
         };
+    }
+
+    /** The reason for a failed analysis is already part of the rollback. */
+    private static String describeAnalysis(Rollout rollout) {
+        return rollout.analysis()
+                .filter(_ -> !rollout.hasStartedRollback())
+                .map(report -> " (analysis %s: %s)".formatted(report.result(), report.message()))
+                .orElse("");
     }
 
     private String describe(ForcedRestart restart) {

@@ -12,10 +12,11 @@ import dev.holdfast.region.deployment.decision.WorkloadSnapshot.DeployedApplicat
 import dev.holdfast.region.deployment.kubernetes.DesiredPods;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
+import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.InstanceSettings;
 import dev.holdfast.region.deployment.model.PodSet;
-import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.Scale;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
@@ -155,9 +156,10 @@ record WorkloadInventory(
     private static Optional<DesiredPods.Spec> podSpec(
             DeployedApplication deployed, WorkloadSnapshot snapshot, PodSet pods, boolean movesTraffic) {
         return Optional.ofNullable(deployed.releases().get(pods.release()))
-                .flatMap(release -> snapshot.clusterSnapshot()
+                .flatMap(deployment -> snapshot.clusterSnapshot()
                         .map(cluster -> new DesiredPods.Spec(
-                                release,
+                                deployment.release(),
+                                deployment.instanceSettingsIn(pods.region()),
                                 deployed.application().settings(),
                                 cluster.cluster().spec(),
                                 autoscalerMinReplicas(deployed, pods, movesTraffic))));
@@ -194,19 +196,23 @@ record WorkloadInventory(
 
     /** Returns empty if the release no longer exists. A running instance is then left alone until it must stop. */
     private static Optional<InstanceSpec> instanceSpec(Instance instance, DeployedApplication deployed) {
-        ApplicationSpec settings = deployed.application().settings();
-        Resources resources = settings.resourcesIn(instance.region());
-        return Optional.ofNullable(deployed.releases().get(instance.release()))
-                .flatMap(release -> release.artifact()
-                        .map(artifact -> new InstanceSpec(
-                                artifact,
-                                release.command(),
-                                settings.environmentOf(release, instance.region()),
-                                instance.port(),
-                                instance.region(),
-                                resources.cpu().map(cpu -> parseQuantity(cpu, MILLICORES_PER_CPU)),
-                                resources.memory().map(memory -> parseQuantity(memory, 1)),
-                                settings.stopTimeout())));
+        Deployment deployment = deployed.releases().get(instance.release());
+        if (deployment == null) {
+            return Optional.empty();
+        }
+        InstanceSettings settings = deployment.instanceSettingsIn(instance.region());
+        return deployment
+                .release()
+                .artifact()
+                .map(artifact -> new InstanceSpec(
+                        artifact,
+                        deployment.release().command(),
+                        settings.environment(),
+                        instance.port(),
+                        instance.region(),
+                        settings.resources().cpu().map(cpu -> parseQuantity(cpu, MILLICORES_PER_CPU)),
+                        settings.resources().memory().map(memory -> parseQuantity(memory, 1)),
+                        deployed.application().settings().stopTimeout()));
     }
 
     private static long parseQuantity(String quantity, int multiplier) {

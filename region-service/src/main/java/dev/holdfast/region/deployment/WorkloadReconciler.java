@@ -85,7 +85,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
 
     /** The in-memory state of one application. */
     private final class ApplicationState {
-        private final CanaryMetrics canaryMetrics = new CanaryMetrics();
+        private final ReleaseMetrics metrics = new ReleaseMetrics();
         private final Autoscaler autoscaler = new Autoscaler(traffic, hosts::cpuUsage);
         private int unschedulable;
     }
@@ -237,9 +237,13 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
         if (workload == null) {
             return;
         }
+        if (!applications.containsKey(id) && needsGatewayTraffic(workload.snapshot()) && !gateways.hasPolled(id)) {
+            // After a takeover, the analysis would be recorded as inconclusive until the first reports arrive.
+            return;
+        }
         ApplicationState state = applications.computeIfAbsent(id, _ -> new ApplicationState());
-        WorkloadSnapshot snapshot =
-                workload.snapshot().withObservation(context.now(), observe(workload.snapshot(), state.canaryMetrics));
+        WorkloadSnapshot snapshot = workload.snapshot()
+                .withObservation(context.now(), observe(context.now(), workload.snapshot(), state.metrics));
         WorkloadDecider.Decision expected = decide(snapshot);
         warnIfUnschedulable(id, expected, state);
         if (expected.hasChanges()) {
@@ -256,7 +260,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
                         .isPresent();
     }
 
-    private ObservedWorkload observe(WorkloadSnapshot snapshot, CanaryMetrics canaryMetrics) {
+    private ObservedWorkload observe(Instant now, WorkloadSnapshot snapshot, ReleaseMetrics metrics) {
         Set<NodeId> draining = snapshot.instances().stream()
                 .filter(instance -> instance.state() == Instance.State.DRAINING)
                 .map(Instance::node)
@@ -270,8 +274,12 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
                 gateways.unroutedNodes(snapshot.cluster(), draining),
                 hosts.stoppedInstances(),
                 snapshot.deployedApplication()
-                        .map(deployed -> canaryMetrics.statsSinceStepStart(
-                                deployed.newest(), snapshot.nodes(), gateways.trafficByGateway(snapshot.cluster())))
+                        .map(deployed -> metrics.observe(
+                                now,
+                                deployed.newest(),
+                                snapshot.nodes(),
+                                gateways.trafficByGateway(snapshot.cluster()),
+                                restarts))
                         .orElse(Map.of()),
                 kubernetes.observedPods(snapshot.cluster()),
                 restarts,

@@ -127,6 +127,7 @@ class AutoscalerTest {
                             SHOP,
                             1,
                             new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container)),
+                            Map.of(),
                             RolloutPlan.DEFAULT,
                             DeploymentState.SUCCEEDED,
                             Map.of(EU, done, US, done),

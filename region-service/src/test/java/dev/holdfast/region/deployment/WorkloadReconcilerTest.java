@@ -4,10 +4,10 @@ import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.healthy;
 import static dev.holdfast.model.StoreFixtures.region;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.gateway.GatewayTrafficApi;
-import dev.holdfast.api.gateway.LatencyHistogram;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
@@ -28,12 +28,14 @@ import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.traffic.LatencyHistogram;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.InstrumentedStore;
 import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.deployment.decision.DeploymentAction;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
@@ -47,6 +49,7 @@ import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Scaling;
+import dev.holdfast.region.deployment.model.Strategy;
 import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.store.RegionResources;
@@ -75,6 +78,16 @@ class WorkloadReconcilerTest {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration LOST_AFTER = Duration.ofSeconds(30);
     private static final int NODES = 3;
+
+    /** The fake gateway reports no traffic. */
+    private static final RolloutPlan WITHOUT_WAITS = new RolloutPlan(
+            Strategy.DEFAULT
+                    .withMinReadyTime(Duration.ZERO)
+                    .withAnalysis(Strategy.Analysis.DEFAULT.withRequireTraffic(false)),
+            List.of(),
+            Duration.ZERO,
+            Duration.ofMinutes(10),
+            RolloutPlan.OnFailure.HALT);
 
     private final SettableClock clock = new SettableClock();
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
@@ -114,13 +127,7 @@ class WorkloadReconcilerTest {
             }
             return store.<List<Node>>read(view -> view.nodesOf(cluster)).stream()
                     .map(node -> new NodeTrafficView(
-                            node.id(),
-                            node.adminState() == AdminState.ENABLED,
-                            inFlight,
-                            0,
-                            0,
-                            Duration.ZERO,
-                            LatencyHistogram.EMPTY))
+                            node.id(), node.adminState() == AdminState.ENABLED, inFlight, 0, 0, LatencyHistogram.EMPTY))
                     .toList();
         };
     }
@@ -187,7 +194,11 @@ class WorkloadReconcilerTest {
                                     List.of("{artifact}"),
                                     Map.of("LEVEL", Secret.of("info"), "VERSION", Secret.of("1." + number)),
                                     Optional.empty()),
-                            RolloutPlan.DEFAULT,
+                            change.resource(RegionResources.APPLICATION, application)
+                                    .orElseThrow()
+                                    .settings()
+                                    .instanceSettings(),
+                            WITHOUT_WAITS,
                             DeploymentState.RUNNING,
                             Map.of(
                                     NORTH,
@@ -356,6 +367,56 @@ class WorkloadReconcilerTest {
         deploy(2);
         runTicks(30);
         assertAllInstancesServe(2);
+    }
+
+    @Test
+    void rollbackRestoresEnvironmentOfPreviousRelease() {
+        deploy(1);
+        runTicks(10);
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            Application before =
+                    change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
+            var regional = new ApplicationSpec.RegionSettings(
+                    NODES, Map.of("LEVEL", Secret.of("bad")), Optional.empty(), Resources.NONE);
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
+                            SHOP,
+                            new ApplicationSpec(Map.of(NORTH, regional), RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
+                            before.version()));
+        });
+        deploy(2);
+        for (int i = 0;
+                i < 30
+                        && instances().stream()
+                                        .filter(instance -> instance.release() == 1)
+                                        .count()
+                                == NODES;
+                i++) {
+            runTicks(1);
+        }
+        assertThat(runningLevels()).contains(Secret.of("bad"));
+
+        store.change(change -> {
+            change.record(entry(EventType.DEPLOYMENT_CHANGED));
+            Deployment running = Workloads.latestDeployment(change, SHOP).orElseThrow();
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    DeploymentAction.ABORT.apply(running, "test", change.now()).orElseThrow());
+        });
+        runTicks(30);
+
+        assertThat(newest().state()).isEqualTo(DeploymentState.ABORTED);
+        assertThat(runningLevels()).hasSize(NODES).containsOnly(Secret.of("debug"));
+    }
+
+    private List<Secret> runningLevels() {
+        return agents.specs().entrySet().stream()
+                .filter(instance -> agents.running().contains(instance.getKey()))
+                .map(instance ->
+                        requireNonNull(instance.getValue().environment().get("LEVEL")))
+                .toList();
     }
 
     @Test

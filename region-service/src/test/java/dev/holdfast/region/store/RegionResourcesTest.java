@@ -40,6 +40,7 @@ import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.InstanceSettings;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Resources;
@@ -283,6 +284,7 @@ class RegionResourcesTest {
                         List.of("java", "-jar", "{artifact}"),
                         Map.of(),
                         Optional.empty()),
+                Map.of(NORTH, new InstanceSettings(Map.of("LEVEL", Secret.of("debug")), Resources.NONE)),
                 RolloutPlan.DEFAULT,
                 DeploymentState.RUNNING,
                 Map.of(NORTH, Rollout.waiting(Optional.of(1L), SOME_TIME)),

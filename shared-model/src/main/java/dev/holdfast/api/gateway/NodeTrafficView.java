@@ -3,7 +3,7 @@ package dev.holdfast.api.gateway;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.id.NodeId;
-import java.time.Duration;
+import dev.holdfast.model.traffic.LatencyHistogram;
 
 /**
  * The traffic that one gateway has forwarded to one node. Counters are cumulative until the gateway drops the node or
@@ -16,7 +16,6 @@ import java.time.Duration;
  *     unusually long wait
  * @param errors cumulative number of those attempts with a 5xx status, a gRPC server fault, no response or a broken
  *     body. A stream can become an error long after it was counted in {@code responses}.
- * @param totalLatency cumulative response time of all attempts
  * @param latency cumulative distribution of the time to the response headers, or until the attempt was abandoned.
  *     An attempt is removed when it becomes an error.
  * @param ejected whether this gateway has ejected the node
@@ -27,7 +26,6 @@ public record NodeTrafficView(
         int inFlight,
         long responses,
         long errors,
-        Duration totalLatency,
         LatencyHistogram latency,
         Boolean ejected) {
 
@@ -38,13 +36,7 @@ public record NodeTrafficView(
 
     /** Creates the view of a node that is not ejected. */
     public NodeTrafficView(
-            NodeId node,
-            boolean takesTraffic,
-            int inFlight,
-            long responses,
-            long errors,
-            Duration totalLatency,
-            LatencyHistogram latency) {
-        this(node, takesTraffic, inFlight, responses, errors, totalLatency, latency, false);
+            NodeId node, boolean takesTraffic, int inFlight, long responses, long errors, LatencyHistogram latency) {
+        this(node, takesTraffic, inFlight, responses, errors, latency, false);
     }
 }

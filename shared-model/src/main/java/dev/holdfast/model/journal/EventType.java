@@ -142,6 +142,8 @@ public enum EventType implements JournalEventType {
     DEPLOYMENT_SUCCEEDED,
     DEPLOYMENT_FAILED,
     DEPLOYMENT_ABORTED,
+    /** A later deployment of the application took over. */
+    DEPLOYMENT_SUPERSEDED,
     /** The set of application instances that hosts should run has changed. */
     INSTANCES_CHANGED,
     /** So many nodes are down that the region is considered lost. The impact on other regions was assessed. */

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Deploys releases of the sample node to two hosts under load. */
 @ExtendWith(SharedQuickstart.class)
@@ -31,6 +33,12 @@ class DeploymentIT {
              "check": {"type": "HTTP", "path": "/health", "interval": "500ms", "timeout": "300ms"}}""";
 
     private static final String SHOP = "/api/v1/applications/shop";
+
+    private static final String WITHOUT_TRAFFIC = """
+            {"bakeTime": "0s", "strategy": {"analysis": {"requireTraffic": false}}}""";
+
+    private static final String QUICK_ROLLING = """
+            {"bakeTime": "1s", "strategy": {"minReadyTime": "1s"}}""";
 
     private final RunningQuickstart quickstart;
     private final ControlApi control;
@@ -89,16 +97,16 @@ class DeploymentIT {
 
     @Test
     void deploysReleasesWithoutErrorsAndRollsBackBadCanary() throws Exception {
-        deployments.awaitState(deploy(hosts.release("1.0", 200), "{}"), "SUCCEEDED");
+        deployments.awaitState(deploy(hosts.release("1.0", 200), WITHOUT_TRAFFIC), "SUCCEEDED");
         try (OpenLoopLoad load =
                 OpenLoopLoad.start(quickstart.gateway() + "/shop").runFor(Duration.ofSeconds(1))) {
-            deployments.awaitState(deploy(hosts.release("1.1", 200), "{}"), "SUCCEEDED");
+            deployments.awaitState(deploy(hosts.release("1.1", 200), QUICK_ROLLING), "SUCCEEDED");
             Instant rolled = Instant.now();
             load.runFor(Duration.ofSeconds(1));
             assertThat(releases(load.currentReport(), rolled)).containsExactly("2");
 
             String green = deploy(hosts.release("1.2", 200), """
-                    {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "5s",
+                    {"bakeTime": "1m", "strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "5s",
                                   "steps": [{"share": 0, "hold": "3s"}, {"share": 100, "hold": "0s"}]}}""");
             await("the preview route serves the new release")
                     .atMost(TIMEOUT)
@@ -111,7 +119,7 @@ class DeploymentIT {
             assertThat(load.currentReport().outcomes())
                     .as("user traffic has not reached the new release")
                     .noneMatch(outcome -> outcome.servedBy().startsWith("shop-3-"));
-            deployments.awaitPhase(green, "local", "AWAITING_SCALE_DOWN");
+            deployments.awaitPhase(green, "local", "BAKING");
             load.runFor(Duration.ofSeconds(1));
             deployments.sendAction(green, "abort");
             Instant aborted = Instant.now();
@@ -131,11 +139,10 @@ class DeploymentIT {
             String bad = deploy(hosts.release("2.0", 500), """
                     {"strategy": {"type": "CANARY", "scaleDownDelay": "1s",
                                   "steps": [{"share": 10, "hold": "1m"}, {"share": 100}]}}""");
-            JsonNode halted = deployments.awaitState(bad, "HALTED");
-            deployments.awaitPhase(bad, "local", "ROLLED_BACK");
+            JsonNode failed = deployments.awaitState(bad, "FAILED");
             LoadReport report = load.stop();
-            System.out.println("a bad canary: " + halted.path("outcome").asString() + "; " + report);
-            assertThat(halted.path("outcome").asString()).contains("of its responses were errors");
+            System.out.println("a bad canary: " + failed.path("outcome").asString() + "; " + report);
+            assertThat(failed.path("outcome").asString()).contains("responses were errors");
             // A tenth of the requests fail until the errors are detected.
             assertThat(report.errors()).hasSizeLessThan(OpenLoopLoad.RATE);
         }
@@ -169,13 +176,13 @@ class DeploymentIT {
 
     @Test
     void releaseThatFailsInPreviewReceivesNoUserTraffic() throws Exception {
-        deployments.awaitState(deploy(hosts.release("1.0", 200), "{}"), "SUCCEEDED");
+        deployments.awaitState(deploy(hosts.release("1.0", 200), WITHOUT_TRAFFIC), "SUCCEEDED");
         try (OpenLoopLoad load =
                 OpenLoopLoad.start(quickstart.gateway() + "/shop").runFor(Duration.ofSeconds(1))) {
             String bad = deploy(hosts.release("2.0", 500), """
-                    {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "1s", "analysis": {"minRequests": 5},
+                    {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "1s",
                                   "steps": [{"share": 0, "hold": "2m"}, {"share": 100}]}}""");
-            await("errors on the preview route halt the deployment")
+            await("errors on the preview route fail the deployment")
                     .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(50))
                     .until(() -> {
@@ -184,12 +191,57 @@ class DeploymentIT {
                                 .deployment(bad)
                                 .path("state")
                                 .asString()
-                                .equals("HALTED");
+                                .equals("FAILED");
                     });
-            deployments.awaitPhase(bad, "local", "ROLLED_BACK");
             LoadReport report = load.stop();
             System.out.println("release that fails in preview: " + report);
             assertThat(report.errors()).isEmpty();
         }
+    }
+
+    private ObjectNode release(String version) throws IOException {
+        return (ObjectNode) JsonMapper.shared().readTree(hosts.release(version, 200));
+    }
+
+    private void assertFails(ObjectNode release, String rollout, String reason) throws Exception {
+        JsonNode failed = deployments.awaitState(deploy(release.toString(), rollout), "FAILED");
+
+        assertThat(failed.path("outcome").asString()).contains(reason);
+        assertThat(failed.at("/regions/local/analysis/result").asString()).isEqualTo("FAILED");
+        assertThat(failed.at("/regions/local/share").asInt()).isZero();
+    }
+
+    @Test
+    void rollsBackSlowReleaseAndReleaseThatExits() throws Exception {
+        deployments.awaitState(deploy(hosts.release("1.0", 200), WITHOUT_TRAFFIC), "SUCCEEDED");
+        try (OpenLoopLoad _ =
+                OpenLoopLoad.start(quickstart.gateway() + "/shop", 50).runFor(Duration.ofSeconds(3))) {
+            ObjectNode slow = release("slow");
+            slow.withObjectProperty("environment").put("DELAY_MILLIS", "2000");
+            assertFails(slow, "{\"strategy\": {\"analysis\": {\"warmUp\": \"2s\"}}}", "latency was");
+
+            ObjectNode exiting = release("exiting");
+            exiting.withArrayProperty("command").insert(0, "20").insert(0, "timeout");
+            assertFails(exiting, "{\"strategy\": {\"minReadyTime\": \"1s\"}}", "restarted");
+        }
+    }
+
+    @Test
+    void canaryWithoutTrafficWaitsUntilFixSupersedesIt() throws Exception {
+        deployments.awaitState(deploy(hosts.release("1.0", 200), WITHOUT_TRAFFIC), "SUCCEEDED");
+        String bad = deploy(hosts.release("2.0", 500), """
+                {"strategy": {"type": "CANARY", "steps": [{"share": 10, "hold": "1s"}, {"share": 100}]}}""");
+        await("the canary waits for requests").atMost(TIMEOUT).untilAsserted(() -> {
+            JsonNode region = deployments.deployment(bad).at("/regions/local");
+            assertThat(region.path("waitingFor").asString("")).isEqualTo("ANALYSIS");
+            assertThat(region.at("/analysis/message").asString()).contains("0 of the required 100 requests");
+        });
+
+        String fix = deploy(hosts.release("2.1", 200), "{}");
+        deployments.sendAction(fix, "promote?full=true");
+
+        deployments.awaitState(fix, "SUCCEEDED");
+        deployments.awaitState(bad, "SUPERSEDED");
+        assertThat(Http.get(quickstart.gateway() + "/shop").body()).contains("shop-3-");
     }
 }

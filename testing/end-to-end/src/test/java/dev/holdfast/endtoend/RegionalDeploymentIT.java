@@ -35,7 +35,7 @@ class RegionalDeploymentIT {
     private static final Duration WARM_UP_TIMEOUT = Duration.ofMinutes(5);
 
     private static final String BLUE_GREEN = """
-            {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "%s",
+            {"bakeTime": "%1$s", "strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "%1$s",
                           "steps": [{"share": 0, "hold": "1s"}, {"share": 100, "hold": "0s"}]}}""";
 
     private Path directory;
@@ -124,16 +124,16 @@ class RegionalDeploymentIT {
     @Test
     void deploysWithEveryStrategyInTwoRegionsWithoutErrors() throws Exception {
         try (OpenLoopLoad load = startLightLoad()) {
-            deployments.awaitState(
-                    deploy("rolling", "{\"waves\": [[\"east\"], [\"west\"]], \"bakeTime\": \"1s\"}"), "SUCCEEDED");
+            deployments.awaitState(deploy("rolling", """
+                    {"waves": [["east"], ["west"]], "bakeTime": "1s", "strategy": {"minReadyTime": "1s"}}"""), "SUCCEEDED");
             deployments.awaitState(deploy("green", BLUE_GREEN.formatted("2s")), "SUCCEEDED");
             deployments.awaitState(deploy("canary", """
-                    {"strategy": {"type": "CANARY", "scaleDownDelay": "1s",
+                    {"bakeTime": "1s", "strategy": {"type": "CANARY", "scaleDownDelay": "1s",
                                   "steps": [{"share": 20, "hold": "3s"}, {"share": 100, "hold": "1s"}]}}"""), "SUCCEEDED");
 
             String aborted = deploy("aborted", BLUE_GREEN.formatted("8s"));
             for (String region : REGIONS) {
-                deployments.awaitPhase(aborted, region, "AWAITING_SCALE_DOWN");
+                deployments.awaitPhase(aborted, region, "BAKING");
             }
             load.runFor(Duration.ofSeconds(1));
             Instant abortedAt = Instant.now();
@@ -216,7 +216,7 @@ class RegionalDeploymentIT {
         long before = control.latestRevision();
         try (OpenLoopLoad load = startLightLoad()) {
             String deployment = deploy("resumed", """
-                    {"strategy": {"type": "CANARY", "scaleDownDelay": "4s",
+                    {"bakeTime": "4s", "strategy": {"type": "CANARY", "scaleDownDelay": "4s",
                                   "steps": [{"share": 25, "hold": "4s"}, {"share": 50, "hold": "4s"}, {"share": 100, "hold": "4s"}]}}""");
             int kills = killAtEachStep("/api/v1/deployments/" + deployment, "state", "SUCCEEDED");
             LoadReport report = load.stop();
@@ -334,6 +334,32 @@ class RegionalDeploymentIT {
             LoadReport report = load.stop();
             System.out.println("automatic failback: " + report);
             assertThat(report.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void lostRegionNeverServesReleaseThatWasReplacedMeanwhile() throws Exception {
+        quickstart.killRegion("west");
+        deployments.awaitEvacuation("west", "EVACUATED");
+        try (OpenLoopLoad load = startLightLoad()) {
+            String fix = deploy("fix", "{\"bakeTime\": \"1s\", \"strategy\": {\"minReadyTime\": \"1s\"}}");
+            JsonNode succeeded = deployments.awaitState(fix, "SUCCEEDED");
+            assertThat(succeeded.at("/regions/west/catchingUp").asBoolean()).isTrue();
+            load.runFor(Duration.ofSeconds(1));
+
+            Instant returnedAt = Instant.now();
+            quickstart.startRegion("west");
+            control.put("/api/v1/routing-controls/west", "{\"state\": \"ON\"}");
+            await("both regions serve")
+                    .atMost(TIMEOUT)
+                    .until(() -> servingRegions().equals(List.of("east", "east", "west", "west")));
+            LoadReport report = load.runFor(Duration.ofSeconds(3)).stop();
+
+            System.out.println("a region that catches up: " + report);
+            assertThat(report.errors()).isEmpty();
+            assertThat(report.outcomes())
+                    .filteredOn(outcome -> outcome.scheduledAt().isAfter(returnedAt))
+                    .allMatch(outcome -> isServedBy(outcome, fix));
         }
     }
 }

@@ -20,15 +20,18 @@ import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
+import dev.holdfast.region.deployment.model.InstanceSettings;
 import dev.holdfast.region.deployment.model.Scaling;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -180,7 +183,30 @@ final class ApplicationService {
                 JournalEntry.of(EventType.APPLICATION_DECLARED, Caller.current().name(), message)
                         .about(after.cluster())
                         .with(changes));
+        previous.ifPresent(settings -> recordAddedRegions(change, settings, after));
         return change.put(RegionResources.APPLICATION, after);
+    }
+
+    /** An added region starts a release that is already deployed, so that release records its environment now. */
+    private static void recordAddedRegions(StateChange change, ApplicationSpec before, Application after) {
+        Map<RegionId, InstanceSettings> added = new HashMap<>(after.settings().instanceSettings());
+        added.keySet().removeAll(before.regions().keySet());
+        if (added.isEmpty()) {
+            return;
+        }
+        Workloads.latestDeployment(change, after.cluster())
+                .ifPresent(latest -> change.putResources(
+                        RegionResources.DEPLOYMENT,
+                        Stream.concat(
+                                        Stream.of(latest),
+                                        latest.regions().values().stream()
+                                                .flatMap(rollout -> rollout.previousRelease().stream())
+                                                .distinct()
+                                                .flatMap(number -> change
+                                                        .resource(RegionResources.DEPLOYMENT, after.cluster(), number)
+                                                        .stream()))
+                                .map(deployment -> deployment.addInstanceSettings(added))
+                                .toList()));
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id, Confirmation confirmation) {

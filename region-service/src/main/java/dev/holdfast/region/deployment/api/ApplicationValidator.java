@@ -122,6 +122,11 @@ public final class ApplicationValidator {
     public static void check(String field, RolloutPlan plan, ApplicationSpec application, Violations violations) {
         checkWaves(field + ".waves", plan.waves(), application, violations);
         Strategy strategy = plan.strategy();
+        strategy.analysis().passiveRegions().stream()
+                .filter(region -> !application.regions().containsKey(region))
+                .forEach(region -> violations.add(
+                        field + ".strategy.analysis.passiveRegions",
+                        "the application does not run in region " + region));
         boolean hasSingleNodeRegion = application.regions().values().stream()
                 .anyMatch(regional -> regional.nodes() == 1
                         || regional.scaling()

@@ -9,15 +9,18 @@ import jakarta.validation.constraints.NotNull;
 import java.util.Optional;
 
 /**
- * A request to start a deployment. Either {@code release} or {@code redeploy} must be set.
+ * A request to start a deployment. Exactly one of {@code release}, {@code redeploy} and {@code revertTo} must be set.
  *
  * @param application application ID
- * @param release release to deploy. Set either this or {@code redeploy}.
- * @param redeploy ID of an earlier deployment whose release is deployed again
+ * @param release release to deploy, with the current environment and resources of the application
+ * @param redeploy ID of an earlier deployment whose release is deployed with the current environment and resources of
+ *     the application
+ * @param revertTo ID of an earlier deployment whose release is deployed with the environment and resources that it had
  * @param rollout rollout plan for this deployment only. Defaults to the application's plan.
  */
 public record DeploymentRequest(
         @NotNull ClusterId application,
         Optional<@Valid Release> release,
         Optional<DeploymentId> redeploy,
+        Optional<DeploymentId> revertTo,
         Optional<@Valid RolloutPlan> rollout) {}

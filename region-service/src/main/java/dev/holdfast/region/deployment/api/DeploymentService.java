@@ -24,6 +24,7 @@ import dev.holdfast.region.deployment.model.DeploymentId;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.InstanceSettings;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
@@ -36,11 +37,12 @@ import dev.holdfast.region.store.Workloads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -83,12 +85,10 @@ final class DeploymentService {
         violations.throwIfAny();
         Application application = ApplicationService.require(change, request.application());
         Optional<Deployment> newest = Workloads.latestDeployment(change, application.cluster());
-        newest.filter(running -> !running.state().isFinal()).ifPresent(DeploymentService::rejectConcurrentDeployment);
         RolloutPlan plan =
                 request.rollout().orElseGet(() -> application.settings().rollout());
         ApplicationValidator.check("rollout", plan, application.settings(), violations);
         requireInstances(application, violations);
-        requireRegionsOn(change, application, violations);
         Optional<Release> release = resolveRelease(change, request, violations);
         release.ifPresent(requested ->
                 ApplicationValidator.check(requested, application.settings(), kubernetes.regions(), violations));
@@ -100,6 +100,7 @@ final class DeploymentService {
                 application.cluster(),
                 nextNumber(change, application.cluster(), newest),
                 release.orElseThrow(),
+                instanceSettings(change, application, request),
                 plan,
                 DeploymentState.RUNNING,
                 initialRollouts(change, application, newest),
@@ -108,6 +109,7 @@ final class DeploymentService {
                 Optional.empty(),
                 Optional.empty(),
                 Revision.NONE);
+        newest.filter(running -> !running.state().isFinal()).ifPresent(running -> supersede(change, running, started));
         String message = "Started deployment " + started.id() + " of version "
                 + started.release().version() + " to regions "
                 + new TreeSet<>(started.regions().keySet());
@@ -147,11 +149,25 @@ final class DeploymentService {
         return highest + 1;
     }
 
-    private static void rejectConcurrentDeployment(Deployment running) {
-        throw new ProblemException(
-                ProblemCode.DEPLOYMENT_IN_PROGRESS,
-                "Deployment %s is %s; wait for it to finish, or abort it with POST /api/v1/deployments/%s/abort."
-                        .formatted(running.id(), running.state(), running.id()));
+    private static void supersede(StateChange change, Deployment running, Deployment successor) {
+        Deployment ended = running.supersede(successor.id(), change.now());
+        String message =
+                "%s: ended as %s because deployment %s started".formatted(ended.id(), ended.state(), successor.id());
+        change.record(JournalEntry.of(ended.state().eventType(), successor.startedBy(), message)
+                .about(ended.application())
+                .with(Map.of("deployment", ended.id().value())));
+        change.put(RegionResources.DEPLOYMENT, ended);
+    }
+
+    /** A region that the reverted deployment did not know has the application's current settings. */
+    private static Map<RegionId, InstanceSettings> instanceSettings(
+            StateView view, Application application, DeploymentRequest request) {
+        Map<RegionId, InstanceSettings> settings =
+                new HashMap<>(application.settings().instanceSettings());
+        request.revertTo()
+                .map(id -> require(view, id).instanceSettings())
+                .ifPresent(recorded -> settings.replaceAll(recorded::getOrDefault));
+        return settings;
     }
 
     /** Without any instance, the release could not be validated. */
@@ -163,17 +179,7 @@ final class DeploymentService {
         }
     }
 
-    private static void requireRegionsOn(StateView view, Application application, Violations violations) {
-        DisabledRegions regions = DisabledRegions.of(view.routingControls());
-        application.settings().regions().keySet().stream()
-                .filter(region -> regions.forCluster(application.cluster()).contains(region))
-                .sorted()
-                .forEach(region -> violations.addConflict(
-                        ProblemCode.REGION_OFF,
-                        "application",
-                        "region " + region + " is off; turn it on first, or remove it from the application"));
-    }
-
+    /** A region that is off is not checked, because its hosts may be gone and it must not block a fix. */
     private static void requireCapacity(
             StateView view, Application application, Strategy strategy, Violations violations) {
         ApplicationSpec settings = application
@@ -181,7 +187,9 @@ final class DeploymentService {
                 .settings();
         List<Host> hosts = view.resources(RegionResources.HOST);
         List<Instance> all = view.resources(RegionResources.INSTANCE);
-        for (RegionId region : new TreeSet<>(settings.regions().keySet())) {
+        Set<RegionId> regions = new TreeSet<>(settings.regions().keySet());
+        regions.removeAll(DisabledRegions.of(view.routingControls()).forCluster(application.cluster()));
+        for (RegionId region : regions) {
             Map<Boolean, Long> instances = all.stream()
                     .filter(instance -> instance.region().equals(region))
                     .collect(Collectors.partitioningBy(
@@ -206,11 +214,13 @@ final class DeploymentService {
     }
 
     private Optional<Release> resolveRelease(StateView view, DeploymentRequest request, Violations violations) {
-        if (request.release().isPresent() == request.redeploy().isPresent()) {
+        if (Stream.of(request.release(), request.redeploy(), request.revertTo())
+                        .filter(Optional::isPresent)
+                        .count()
+                != 1) {
             violations.add(
                     "release",
-                    "must set exactly one of release and redeploy (the ID of an "
-                            + "earlier deployment whose release is reused)");
+                    "must set exactly one of release, redeploy and revertTo (the last two take the ID of an earlier deployment)");
             return Optional.empty();
         }
         if (request.release().isPresent()) {
@@ -220,16 +230,19 @@ final class DeploymentService {
                             .toList();
             return Optional.of(keepSecrets(request.release().get(), recent, violations));
         }
-        Deployment earlier = require(view, request.redeploy().get());
+        Deployment earlier =
+                require(view, request.redeploy().or(request::revertTo).orElseThrow());
         if (!earlier.application().equals(request.application())) {
-            violations.add("redeploy", "deployment " + request.redeploy().get() + " belongs to another application");
+            violations.add(
+                    request.redeploy().isPresent() ? "redeploy" : "revertTo",
+                    "deployment " + earlier.id() + " belongs to another application");
         }
         return Optional.of(earlier.release());
     }
 
     /**
-     * Each region starts from the release that it currently runs. After an aborted first deployment, that is the
-     * release of its remaining instances.
+     * Each region starts from the last release that had all its traffic. After an unfinished first deployment, that is
+     * the release of its instances.
      */
     private static Map<RegionId, Rollout> initialRollouts(
             StateView view, Application application, Optional<Deployment> newest) {
@@ -237,11 +250,14 @@ final class DeploymentService {
         List<PodSet> pods = Workloads.podSetsOf(view, application.cluster());
         Map<RegionId, Rollout> rollouts = new HashMap<>();
         application.settings().regions().keySet().forEach(region -> {
-            Optional<Long> runs = newest.flatMap(
-                    previous -> Optional.ofNullable(previous.regions().get(region))
-                            .flatMap(rollout -> rollout.servingRelease(previous.number())));
+            Rollout next = newest.flatMap(
+                            previous -> Optional.ofNullable(previous.regions().get(region))
+                                    .map(rollout -> rollout.successor(previous.number(), view.now())))
+                    .orElseGet(() -> Rollout.waiting(Optional.empty(), view.now()));
             rollouts.put(
-                    region, Rollout.waiting(runs.or(() -> mostCommonRelease(region, instances, pods)), view.now()));
+                    region,
+                    next.withPreviousRelease(
+                            next.previousRelease().or(() -> mostCommonRelease(region, instances, pods))));
         });
         return rollouts;
     }
@@ -269,7 +285,7 @@ final class DeploymentService {
         preconditions.require("deployment " + id, Optional.of(deployment.version()));
         documents.validate(request).throwIfAny();
         String caller = Caller.current().name();
-        String verb = action.name().toLowerCase(Locale.ROOT);
+        String verb = action.label();
         String why = verb + " requested by " + caller
                 + request.reason().map(reason -> ": " + reason).orElse("");
         Deployment next = action.apply(deployment, why, change.now())

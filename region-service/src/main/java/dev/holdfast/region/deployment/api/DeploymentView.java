@@ -3,6 +3,7 @@ package dev.holdfast.region.deployment.api;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.region.deployment.model.AnalysisReport;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentId;
 import dev.holdfast.region.deployment.model.DeploymentState;
@@ -48,11 +49,17 @@ public record DeploymentView(
      *
      * @param phase the phase of the region
      * @param previousRelease the number of the deployment that the region ran before; absent if there was none
-     * @param step the current step of the strategy, starting at 0
-     * @param share the percentage of the region's traffic on the new release, if the strategy shifts traffic in steps
-     * @param since when the phase or step started
+     * @param step the current traffic step, or the current batch of a rolling deployment, starting at 0
+     * @param share the percentage of the region's traffic that the new release receives. It differs from the step's
+     *     share while instances are not ready
+     * @param since when the phase or step started. {@code AWAITING_SCALE_DOWN} keeps the start of the bake
      * @param ready the highest number of simultaneously ready instances of the new release, or of the previous release
      *     during a rollback
+     * @param catchingUp whether the region was off during the deployment and does not yet run the same release as the
+     *     others. Its outdated instances receive no traffic, and the deployment can end without it
+     * @param waitingFor what the region lacks now that its hold has elapsed; absent while it proceeds
+     * @param waitingSince since when it has lacked that; absent while it proceeds
+     * @param analysis the last recorded comparison of the releases; absent until the region starts
      * @param failure the reason for a rollback; absent if nothing failed, including when an operator requested it
      */
     public record RegionProgress(
@@ -62,16 +69,25 @@ public record DeploymentView(
             int share,
             Instant since,
             int ready,
+            boolean catchingUp,
+            Optional<Rollout.Blocker> waitingFor,
+            Optional<Instant> waitingSince,
+            Optional<AnalysisReport> analysis,
             Optional<String> failure) {
 
-        static RegionProgress of(Rollout rollout) {
+        static RegionProgress of(Rollout rollout, DeploymentState state) {
+            Optional<Rollout.Blocked> blocked = rollout.blocked().filter(_ -> state == DeploymentState.RUNNING);
             return new RegionProgress(
                     rollout.phase(),
                     rollout.previousRelease(),
                     rollout.step(),
-                    rollout.share(),
+                    rollout.actualShare(),
                     rollout.since(),
                     rollout.ready(),
+                    rollout.catchingUp(),
+                    blocked.map(Rollout.Blocked::by),
+                    blocked.map(Rollout.Blocked::since),
+                    rollout.analysis(),
                     rollout.failure());
         }
     }
@@ -84,7 +100,8 @@ public record DeploymentView(
                 deployment.plan(),
                 deployment.state(),
                 deployment.regions().entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, region -> RegionProgress.of(region.getValue()))),
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, region -> RegionProgress.of(region.getValue(), deployment.state()))),
                 deployment.startedBy(),
                 deployment.startedAt(),
                 deployment.endedAt(),

@@ -16,6 +16,7 @@ import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -79,8 +80,8 @@ class DeploymentsController {
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
     @Operation(operationId = "startDeployment", summary = "Start a deployment", description = """
-            Deploys a release to all regions of the application. Only one deployment per application runs at a \
-            time.""")
+            Deploys a release to all regions of the application. Supersedes an unfinished deployment. A region that \
+            is off is skipped, and catches up before it receives traffic again.""")
     @ApiResponse(responseCode = "202", description = "Started")
     ResponseEntity<DeploymentView> start(@RequestBody DeploymentRequest body, WriteRequest request) {
         return writes.execute(request, Optional.of(body), change -> service.start(change, body));
@@ -106,14 +107,18 @@ class DeploymentsController {
     }
 
     @PostMapping(path = "/{id}/promote", consumes = JSON, produces = JSON)
-    @Operation(
-            operationId = "promoteDeployment",
-            summary = "Promote a deployment",
-            description = "Ends the current hold or scale-down delay and grants any pending approval.")
+    @Operation(operationId = "promoteDeployment", summary = "Promote a deployment", description = """
+            Ends the current hold, bake or scale-down delay, grants a pending approval, and overrides an inconclusive \
+            analysis. The analysis can still fail the release.""")
     @ApiResponse(responseCode = "202", description = "Promoted; the next step starts when its instances are ready")
     ResponseEntity<DeploymentView> promote(
-            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
-        return applyAction(id, DeploymentAction.PROMOTE, body, request);
+            @PathVariable DeploymentId id,
+            @Parameter(description = "Also skips all later holds, approvals, bakes and delays.")
+                    @RequestParam(defaultValue = "false")
+                    boolean full,
+            @RequestBody DeploymentActionRequest body,
+            WriteRequest request) {
+        return applyAction(id, full ? DeploymentAction.PROMOTE_FULLY : DeploymentAction.PROMOTE, body, request);
     }
 
     @PostMapping(path = "/{id}/abort", consumes = JSON, produces = JSON)

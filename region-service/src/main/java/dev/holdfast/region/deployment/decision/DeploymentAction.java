@@ -3,7 +3,9 @@ package dev.holdfast.region.deployment.decision;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.deployment.model.Rollout.Promotion;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Operator actions on an unfinished deployment. */
@@ -12,8 +14,10 @@ public enum DeploymentAction {
     PAUSE,
     /** Continues after a pause or a region failure. Hold times and scale-down delays restart. */
     RESUME,
-    /** Ends the current hold or scale-down delay in every region. */
+    /** Ends the current hold, bake or wait in every region. */
     PROMOTE,
+    /** Ends the current and all later holds, bakes and waits. The analysis can still fail the release. */
+    PROMOTE_FULLY,
     /** Rolls every region back to its previous release. Idempotent. */
     ABORT;
 
@@ -22,9 +26,14 @@ public enum DeploymentAction {
         return isAllowedIn(deployment.state()) ? Optional.of(transition(deployment, reason, now)) : Optional.empty();
     }
 
+    /** Returns the name of the action in messages. */
+    public String label() {
+        return this == PROMOTE_FULLY ? "full promotion" : name().toLowerCase(Locale.ROOT);
+    }
+
     private boolean isAllowedIn(DeploymentState state) {
         return switch (this) {
-            case PAUSE, PROMOTE -> state == DeploymentState.RUNNING;
+            case PAUSE, PROMOTE, PROMOTE_FULLY -> state == DeploymentState.RUNNING;
             case RESUME -> state == DeploymentState.PAUSED || state == DeploymentState.HALTED;
             case ABORT -> !state.isFinal();
         };
@@ -37,7 +46,10 @@ public enum DeploymentAction {
                 deployment
                         .mapRollouts(rollout -> restartPhase(rollout, now))
                         .transitionTo(DeploymentState.RUNNING, Optional.empty(), now);
-            case PROMOTE -> deployment.mapRollouts(rollout -> rollout.withPromoted(true));
+            case PROMOTE ->
+                deployment.mapRollouts(rollout ->
+                        rollout.promotion() == Promotion.FULL ? rollout : rollout.withPromotion(Promotion.STEP));
+            case PROMOTE_FULLY -> deployment.mapRollouts(rollout -> rollout.withPromotion(Promotion.FULL));
             case ABORT ->
                 deployment.state() == DeploymentState.ROLLING_BACK
                         ? deployment
@@ -47,7 +59,7 @@ public enum DeploymentAction {
 
     private static Rollout restartPhase(Rollout rollout, Instant now) {
         return switch (rollout.phase()) {
-            case DEPLOYING, AWAITING_SCALE_DOWN -> rollout.transitionTo(rollout.phase(), now);
+            case DEPLOYING, BAKING, AWAITING_SCALE_DOWN -> rollout.transitionTo(rollout.phase(), now);
             case WAITING, DONE, ROLLING_BACK, ROLLED_BACK -> rollout;
         };
     }

@@ -61,17 +61,26 @@ public final class DeploymentDecider {
         List<NodeId> remove = new ArrayList<>();
         Map<NodeId, Integer> weights = new HashMap<>();
         new TreeMap<>(rollouts).forEach((id, rollout) -> {
-            RegionRolloutSnapshot region = regionSnapshot(snapshot, id, rollout);
-            RegionRolloutDecider.Decision decision = isHalted(deployment)
-                    ? RegionRolloutDecider.decideHalted(region)
-                    : RegionRolloutDecider.decide(region);
-            rollouts.put(id, decision.next());
-            ReplicaDecider.Changes changes = ReplicaDecider.decide(decision.desired(), region.replicas());
+            List<RegionRolloutSnapshot> others = otherActiveRegions(snapshot, id, rollouts);
+            RegionRolloutSnapshot before = regionSnapshot(snapshot, id, rollout);
+            RegionRolloutDecider.Decision decision = decideRegion(deployment, before, others);
+            RegionRolloutSnapshot region = before.withRollout(decision.next());
+            Map<NodeId, Integer> regionWeights = TrafficWeights.compute(
+                    region,
+                    others.stream().anyMatch(other -> other.replicas().stream().anyMatch(Replica::isReady)));
+            ReplicaDecider.Changes changes =
+                    ReplicaDecider.decide(decision.desired(), region.replicas(), regionWeights);
             if (!changes.create().isEmpty()) {
                 create.put(id, changes.create());
             }
             remove.addAll(changes.remove());
-            weights.putAll(TrafficWeights.compute(decision.next(), region));
+            weights.putAll(regionWeights);
+            boolean tracksShare = !region.finished() || rollout.catchingUp();
+            rollouts.put(
+                    id,
+                    tracksShare
+                            ? decision.next().withActualShare(TrafficWeights.actualShare(region, regionWeights))
+                            : decision.next());
         });
         return new Decision(
                 resolveState(snapshot, deployment.withRegions(rollouts), newFailure(deployment, rollouts)),
@@ -80,16 +89,39 @@ public final class DeploymentDecider {
                 weights);
     }
 
+    /** A failure takes precedence over skipping a region, because a bad release can be the reason why it is off. */
+    private static RegionRolloutDecider.Decision decideRegion(
+            Deployment deployment, RegionRolloutSnapshot region, List<RegionRolloutSnapshot> others) {
+        RegionRolloutDecider.Decision decision =
+                isHalted(deployment) ? RegionRolloutDecider.decideHalted(region) : RegionRolloutDecider.decide(region);
+        Rollout next = CatchUpDecider.decide(
+                region.withRollout(decision.next()),
+                others.stream().map(RegionRolloutSnapshot::rollout).toList());
+        return next.equals(decision.next()) ? decision : RegionRolloutDecider.decideHalted(region.withRollout(next));
+    }
+
+    /** Returns the other regions that are on, need instances and are not catching up. */
+    private static List<RegionRolloutSnapshot> otherActiveRegions(
+            DeploymentSnapshot snapshot, RegionId id, Map<RegionId, Rollout> rollouts) {
+        return rollouts.entrySet().stream()
+                .filter(other -> !other.getKey().equals(id) && !other.getValue().catchingUp())
+                .map(other -> regionSnapshot(snapshot, other.getKey(), other.getValue()))
+                .filter(other -> !other.off() && other.nodes() > 0)
+                .toList();
+    }
+
     private static boolean isHalted(Deployment deployment) {
         return switch (deployment.state()) {
             case PAUSED, HALTED -> true;
-            case RUNNING, ROLLING_BACK, SUCCEEDED, FAILED, ABORTED -> false;
+            case RUNNING, ROLLING_BACK, SUCCEEDED, FAILED, ABORTED, SUPERSEDED -> false;
         };
     }
 
     private static RegionRolloutSnapshot regionSnapshot(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        RegionState regional = snapshot.regions().getOrDefault(id, new RegionState(0, List.of(), Map.of()));
+        RegionState regional =
+                snapshot.regions().getOrDefault(id, new RegionState(0, List.of(), false, ReleaseEvidence.NONE));
         return new RegionRolloutSnapshot(
+                id,
                 snapshot.now(),
                 snapshot.deployment().plan(),
                 snapshot.deployment().number(),
@@ -97,7 +129,8 @@ public final class DeploymentDecider {
                 regional.nodes(),
                 regional.replicas(),
                 snapshot.deployment().state().isFinal(),
-                regional.releaseStats());
+                regional.off(),
+                regional.evidence());
     }
 
     /** Returns the regions of the first waiting wave, once all earlier waves have completed their bake time. */
@@ -105,7 +138,7 @@ public final class DeploymentDecider {
         Map<RegionId, Rollout> rollouts = snapshot.deployment().regions();
         for (List<RegionId> planned : regionWaves(snapshot.deployment())) {
             List<RegionId> wave = planned.stream()
-                    .filter(region -> !isIdle(snapshot, region, requireRollout(rollouts, region)))
+                    .filter(region -> !isSkipped(snapshot, region, requireRollout(rollouts, region)))
                     .toList();
             List<RegionId> waiting = wave.stream()
                     .filter(region -> requireRollout(rollouts, region).phase() == Phase.WAITING)
@@ -113,7 +146,10 @@ public final class DeploymentDecider {
             if (!waiting.isEmpty()) {
                 return waiting;
             }
-            if (!wave.stream().allMatch(region -> hasBaked(snapshot, region, requireRollout(rollouts, region)))) {
+            // A rolled-back region does not block later waves, because the failure policy was applied when it failed.
+            if (!wave.stream()
+                    .map(region -> requireRollout(rollouts, region))
+                    .allMatch(rollout -> rollout.hasBaked() || rollout.hasStartedRollback())) {
                 return List.of();
             }
         }
@@ -126,23 +162,13 @@ public final class DeploymentDecider {
     }
 
     /**
-     * Returns whether the region is skipped because it needs no instances. It is finally assigned the release that
-     * succeeded elsewhere.
+     * Returns whether the region is skipped because it was off or needs no instances. It is finally assigned the release
+     * that succeeded elsewhere.
      */
-    private static boolean isIdle(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
+    private static boolean isSkipped(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
         return rollout.phase() == Phase.WAITING
-                && regionSnapshot(snapshot, id, rollout).nodes() == 0;
-    }
-
-    /** A rolled-back region does not block later waves, because the failure policy was applied when it failed. */
-    private static boolean hasBaked(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        if (rollout.phase() == Phase.ROLLING_BACK || rollout.phase() == Phase.ROLLED_BACK) {
-            return true;
-        }
-        RegionRolloutSnapshot region = regionSnapshot(snapshot, id, rollout);
-        return rollout.hasAllTraffic()
-                && region.countReady(region.release()) >= region.nodes()
-                && !snapshot.now().isBefore(rollout.since().plus(region.plan().bakeTime()));
+                && (rollout.catchingUp()
+                        || regionSnapshot(snapshot, id, rollout).nodes() == 0);
     }
 
     /** Returns the planned waves, followed by one wave with all regions that the plan does not list. */
@@ -162,8 +188,7 @@ public final class DeploymentDecider {
                 .filter(region -> requireRollout(before.regions(), region.getKey())
                         .failure()
                         .isEmpty())
-                .flatMap(region -> region.getValue().failure().stream()
-                        .map(reason -> "rollout in region " + region.getKey() + " failed: " + reason))
+                .flatMap(region -> region.getValue().describeFailure(region.getKey()).stream())
                 .findFirst();
     }
 
@@ -176,18 +201,24 @@ public final class DeploymentDecider {
         Deployment next = failure.map(reason -> applyFailurePolicy(deployment, reason, now))
                 .orElse(deployment);
         List<Rollout> rollouts = next.regions().entrySet().stream()
-                .filter(region -> !isIdle(snapshot, region.getKey(), region.getValue()))
+                .filter(region -> !isSkipped(snapshot, region.getKey(), region.getValue()))
                 .map(Map.Entry::getValue)
                 .toList();
         // A release that no region has run is untested, so the deployment cannot finish.
-        if (rollouts.isEmpty() || !rollouts.stream().allMatch(Rollout::hasEnded)) {
+        if (rollouts.isEmpty()) {
             return next;
+        }
+        if (!rollouts.stream().allMatch(Rollout::hasEnded)) {
+            // If every region has failed, an operator has nothing to resume.
+            boolean abandoned = next.state() != DeploymentState.ROLLING_BACK
+                    && rollouts.stream().allMatch(Rollout::hasStartedRollback);
+            return abandoned ? rollBack(next, next.failure().orElse("every region is rolling back"), now) : next;
         }
         boolean succeeded = rollouts.stream().allMatch(rollout -> rollout.phase() == Phase.DONE);
         Phase end = succeeded ? Phase.DONE : Phase.ROLLED_BACK;
         Deployment ended = next.mapRollouts(rollout -> rollout.hasEnded() ? rollout : rollout.transitionTo(end, now));
         if (succeeded) {
-            return ended.transitionTo(DeploymentState.SUCCEEDED, Optional.empty(), now);
+            return ended.succeed(now);
         }
         boolean failed = rollouts.stream().anyMatch(rollout -> rollout.failure().isPresent());
         return ended.transitionTo(failed ? DeploymentState.FAILED : DeploymentState.ABORTED, next.outcome(), now);

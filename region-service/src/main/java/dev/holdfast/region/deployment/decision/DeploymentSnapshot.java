@@ -14,13 +14,12 @@ public record DeploymentSnapshot(Instant now, Deployment deployment, Map<RegionI
      *
      * @param nodes the desired number of serving instances
      * @param replicas all instances that are meant to be running
-     * @param releaseStats request statistics by release since the current step started
+     * @param off whether a routing control keeps the application's traffic out of the region
      */
-    public record RegionState(int nodes, List<Replica> replicas, Map<Long, ReleaseStats> releaseStats) {
+    public record RegionState(int nodes, List<Replica> replicas, boolean off, ReleaseEvidence evidence) {
 
         public RegionState {
             replicas = List.copyOf(replicas);
-            releaseStats = Map.copyOf(releaseStats);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  *
  * @param counts the count by release; 0 for a release that is not listed
  * @param maxTotal the maximum total number of instances, excluding lost ones
- * @param minReady the minimum number of ready instances across all releases; no removal goes below it
+ * @param minReady the minimum number of ready instances with traffic, across all releases; no removal goes below it
  */
 record DesiredReplicas(Map<Long, Integer> counts, int maxTotal, int minReady) {
 
@@ -41,5 +41,9 @@ record DesiredReplicas(Map<Long, Integer> counts, int maxTotal, int minReady) {
 
     int countFor(long release) {
         return counts.getOrDefault(release, 0);
+    }
+
+    DesiredReplicas withExtraCapacity(int instances) {
+        return new DesiredReplicas(counts, maxTotal + instances, minReady);
     }
 }

@@ -121,9 +121,11 @@ final class PodSetPlanner {
                     node.id(),
                     pods.release(),
                     isReady.test(node.id()) ? Condition.READY : Condition.UNREADY,
+                    node.weight() > 0,
                     Instant.EPOCH)));
             for (int i = active.size(); i < pods.replicas(); i++) {
-                replicas.add(new Replica(placeholderId(pods, i), pods.release(), Condition.UNREADY, snapshot.now()));
+                replicas.add(
+                        new Replica(placeholderId(pods, i), pods.release(), Condition.UNREADY, false, snapshot.now()));
             }
         });
         return replicas;

@@ -1,43 +1,72 @@
 package dev.holdfast.region.deployment.decision;
 
+import dev.holdfast.region.deployment.model.AnalysisReport;
+import dev.holdfast.region.deployment.model.AnalysisReport.Result;
 import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.deployment.model.Rollout.Blocker;
 import dev.holdfast.region.deployment.model.Rollout.Phase;
+import dev.holdfast.region.deployment.model.Rollout.Promotion;
 import dev.holdfast.region.deployment.model.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Decides the next step of a deployment in one region.
  *
- * <p>Every strategy reduces to desired instance counts and a traffic share for the new release. A rolling strategy
- * switches the counts at once, lets {@link ReplicaDecider} converge on them, and lets traffic follow the instances. The
- * other strategies retain the previous instances until the new ones have served all traffic for a while, so that a
- * rollback only changes weights.
+ * <p>Every strategy is a sequence of steps, each with desired instance counts, a hold and a condition, followed by the
+ * bake. A rolling strategy replaces one batch of instances per step, and lets traffic follow the instances. The other
+ * strategies set a traffic share, and retain the previous instances so that a rollback only changes weights.
+ * {@link ReleaseAnalysis} can fail the release at any time until the deployment ends.
  */
 final class RegionRolloutDecider {
 
-    /** Fewer errors can be noise, however small the sample is. */
-    private static final int MIN_ERROR_COUNT = 5;
-
-    /**
-     * A smaller increase does not justify a rollback: a new process starts slowly, and one slow response skews a small
-     * sample.
-     */
-    private static final Duration MIN_LATENCY_INCREASE = Duration.ofMillis(50);
+    /** Each recorded analysis is a journal event, so an unchanged result is recorded at most this often. */
+    private static final Duration MIN_REPORT_INTERVAL = Duration.ofSeconds(10);
 
     private final RegionRolloutSnapshot region;
     private final Strategy strategy;
     private final Rollout rollout;
     private final Instant now;
+    private final Optional<AnalysisReport> analysis;
+
+    /** The result of one step. */
+    record Decision(Rollout next, DesiredReplicas desired) {}
 
     private RegionRolloutDecider(RegionRolloutSnapshot region) {
         this.region = region;
         this.strategy = region.plan().strategy();
         this.now = region.now();
-        this.rollout = withObservedProgress(region);
+        this.rollout = region.rollout();
+        this.analysis = isUnderAnalysis(region) ? Optional.of(ReleaseAnalysis.evaluate(region)) : Optional.empty();
+    }
+
+    private static boolean isUnderAnalysis(RegionRolloutSnapshot region) {
+        Rollout rollout = region.rollout();
+        return !region.finished()
+                && !rollout.catchingUp()
+                && (rollout.phase() == Phase.DEPLOYING || rollout.hasAllTraffic());
+    }
+
+    static Decision decide(RegionRolloutSnapshot region) {
+        RegionRolloutDecider decider = new RegionRolloutDecider(region.withRollout(withObservedProgress(region)));
+        return decider.analyze(decider::decidePhase);
+    }
+
+    /**
+     * Holds the region at its current progress, unless it is rolling back. Lost instances are still replaced, and the
+     * analysis can still fail the release.
+     */
+    static Decision decideHalted(RegionRolloutSnapshot region) {
+        if (!isUnderAnalysis(region)) {
+            return decide(region);
+        }
+        RegionRolloutDecider decider = new RegionRolloutDecider(region);
+        return decider.analyze(() -> new Decision(region.rollout(), decider.desiredWhileHeld()));
     }
 
     /** Returns the rollout updated with the observed readiness of its instances. */
@@ -52,11 +81,152 @@ final class RegionRolloutDecider {
                 : observed;
     }
 
-    /** The result of one step. */
-    record Decision(Rollout next, DesiredReplicas desired) {}
+    /** Rolls back if the analysis has failed, and otherwise makes the given decision. Records the analysis. */
+    private Decision analyze(Supplier<Decision> otherwise) {
+        Decision decision = analysis.filter(report -> report.result() == Result.FAILED)
+                .map(report -> rollBack(report.message()))
+                .orElseGet(otherwise);
+        boolean records = analysis.filter(report -> !decision.next().equals(rollout) || isDue(report))
+                .isPresent();
+        // A superseded release can be the only one that works, and must not keep its successor from starting.
+        int superseded = Math.toIntExact(region.replicas().stream()
+                .filter(replica -> region.isSuperseded(replica) && !replica.isLost())
+                .count());
+        return new Decision(
+                records ? decision.next().withAnalysis(analysis) : decision.next(),
+                decision.desired().withExtraCapacity(superseded));
+    }
 
-    static Decision decide(RegionRolloutSnapshot region) {
-        return new RegionRolloutDecider(region).decide();
+    /** The interval grows with the age of the phase, so that a release that waits for days causes few events. */
+    private boolean isDue(AnalysisReport report) {
+        Duration quarterOfPhase = Duration.between(rollout.since(), now).dividedBy(4);
+        Duration interval = quarterOfPhase.compareTo(MIN_REPORT_INTERVAL) > 0 ? quarterOfPhase : MIN_REPORT_INTERVAL;
+        return rollout.analysis()
+                .map(stored -> stored.result() != report.result()
+                        || (stored.differsFrom(report)
+                                && !now.isBefore(stored.evaluatedAt().plus(interval))))
+                .orElse(true);
+    }
+
+    private Decision decidePhase() {
+        boolean unverified = rollout.phase() == Phase.DEPLOYING || rollout.phase() == Phase.BAKING;
+        if (unverified && region.nodes() == 0) {
+            // A region without instances cannot validate the release. It waits until it needs instances again or the
+            // other regions finish.
+            return new Decision(Rollout.waiting(rollout.previousRelease(), now), onlyNewRelease());
+        }
+        // The instances of a region that is off may have been lost with it.
+        if (analysis.isPresent() && !region.off() && isProgressDeadlineExceeded()) {
+            return rollBack("only %d of %d instances were ready, with no progress for %d s"
+                    .formatted(
+                            rollout.hasAllTraffic() ? region.countReady(region.release()) : rollout.ready(),
+                            region.nodes(),
+                            region.plan().progressDeadline().toSeconds()));
+        }
+        return switch (rollout.phase()) {
+            case WAITING -> new Decision(rollout, rollout.catchingUp() ? currentInstances() : onlyPreviousRelease());
+            case DEPLOYING -> region.shiftsTrafficInSteps() ? decideStep() : decideBatch();
+            case BAKING -> decideBake();
+            case AWAITING_SCALE_DOWN -> decideScaleDown();
+            case DONE -> new Decision(rollout, onlyNewRelease());
+            case ROLLING_BACK -> decideRollback();
+            case ROLLED_BACK -> new Decision(rollout, onlyPreviousRelease());
+        };
+    }
+
+    private DesiredReplicas desiredWhileHeld() {
+        if (rollout.phase() == Phase.DONE || !region.shiftsTrafficInSteps()) {
+            return rollout.hasAllTraffic() ? onlyNewRelease() : currentInstances();
+        }
+        return alongsidePreviousRelease(
+                rollout.hasAllTraffic()
+                        ? region.nodes()
+                        : strategy.instanceCountAt(strategy.steps().get(rollout.step()), region.nodes()));
+    }
+
+    private Decision rollBack(String reason) {
+        return decide(region.withRollout(rollout.rollBack(Optional.of(reason), now)));
+    }
+
+    private Decision decideBatch() {
+        int batchSize = Math.max(1, strategy.maxSurge() + region.nodes() - region.minReadyReplicas());
+        int replaced = rollout.step() * batchSize;
+        if (rollout.previousRelease().isEmpty() || replaced >= region.nodes()) {
+            boolean done = isFullyReady() && !region.hasReleasesOtherThan(region.release());
+            return new Decision(done ? enterPhase(rollout, Phase.BAKING) : rollout, onlyNewRelease());
+        }
+        int needed = Math.min(region.nodes(), replaced + batchSize);
+        DesiredReplicas desired = new DesiredReplicas(
+                Map.of(
+                        region.release(),
+                        needed,
+                        rollout.previousRelease().get(),
+                        Math.max(0, region.minReadyReplicas() - replaced)),
+                region.nodes() + strategy.maxSurge(),
+                region.minReadyReplicas());
+        // The bake examines the later batches, and an operator who has promoted the first need not promote each.
+        Optional<Blocker> blocker = rollout.step() == 0 ? missingAnalysis() : Optional.empty();
+        return new Decision(
+                afterHold(holdWhileReady(needed), strategy.minReadyTime(), blocker, this::nextStep), desired);
+    }
+
+    private Decision decideStep() {
+        Strategy.Step step = strategy.steps().get(rollout.step());
+        int needed = strategy.instanceCountAt(step, region.nodes());
+        Rollout held = holdWhileReady(needed);
+        boolean last = rollout.step() == strategy.steps().size() - 1;
+        // A release without a share cannot collect evidence, and the bake waits for that of the last step.
+        Optional<Blocker> evidence = step.share() == 0 || last ? Optional.empty() : missingAnalysis();
+        Rollout next = afterHold(
+                held.holdingSince().isPresent() ? held.withShare(step.share()) : held,
+                step.hold(),
+                evidence.or(() -> step.approval() ? Optional.of(Blocker.APPROVAL) : Optional.empty()),
+                ended -> last ? enterPhase(ended, Phase.BAKING) : nextStep(ended));
+        return new Decision(next, alongsidePreviousRelease(needed));
+    }
+
+    /** The scale-down delay runs concurrently with the bake, and a promotion ends both. */
+    private Decision decideBake() {
+        Rollout next = afterHold(
+                rollout,
+                region.plan().bakeTime(),
+                isFullyReady() ? missingAnalysis() : Optional.of(Blocker.INSTANCES),
+                baked -> region.shiftsTrafficInSteps()
+                        ? baked.withPhase(Phase.AWAITING_SCALE_DOWN).blockedBy(Optional.empty(), now)
+                        : enterPhase(baked, Phase.DONE));
+        return new Decision(next, desiredWhileHeld());
+    }
+
+    private Decision decideScaleDown() {
+        boolean elapsed = isPromoted() || !now.isBefore(rollout.since().plus(strategy.scaleDownDelay()));
+        // Even a promotion retains the previous instances until the new release is fully ready.
+        Optional<Blocker> blocker =
+                isFullyReady() ? missingAnalysis().filter(_ -> !isPromoted()) : Optional.of(Blocker.INSTANCES);
+        Rollout next = rollout.blockedBy(blocker.filter(_ -> elapsed), now);
+        if (!elapsed || blocker.isPresent()) {
+            return new Decision(next, desiredWhileHeld());
+        }
+        boolean done = !region.hasReleasesOtherThan(region.release());
+        return new Decision(done ? enterPhase(next, Phase.DONE) : next, onlyNewRelease());
+    }
+
+    private Rollout holdWhileReady(int needed) {
+        return rollout.updateHold(
+                region.countReady(region.release()) >= needed, region.plan().progressDeadline(), now);
+    }
+
+    /** Applies {@code proceed} once the hold has elapsed without a blocker, or an operator has promoted it. */
+    private Rollout afterHold(Rollout held, Duration hold, Optional<Blocker> blocker, UnaryOperator<Rollout> proceed) {
+        boolean elapsed = held.holdingSince()
+                .filter(start -> !now.isBefore(start.plus(hold)))
+                .isPresent();
+        boolean proceeds = (elapsed && blocker.isEmpty())
+                || (isPromoted() && held.holdingSince().isPresent());
+        return proceeds ? proceed.apply(held) : held.blockedBy(blocker.filter(_ -> elapsed), now);
+    }
+
+    private Rollout nextStep(Rollout ended) {
+        return ended.atStep(ended.step() + 1, now);
     }
 
     /** Also starts the hold if its conditions are met, so that the next reconciliation has nothing to store. */
@@ -65,117 +235,18 @@ final class RegionRolloutDecider {
                 .updateHold(region.isMajorityReady(), region.plan().progressDeadline(), now);
     }
 
-    /** Holds the region at its current progress, unless it is rolling back. Lost instances are still replaced. */
-    static Decision decideHalted(RegionRolloutSnapshot region) {
-        return switch (region.rollout().phase()) {
-            case DEPLOYING, AWAITING_SCALE_DOWN, DONE ->
-                new Decision(region.rollout(), new RegionRolloutDecider(region).desiredWhileHeld());
-            case WAITING, ROLLING_BACK, ROLLED_BACK -> decide(region);
-        };
+    private Optional<Blocker> missingAnalysis() {
+        return analysis.filter(report -> report.result() == Result.PASSED).isPresent()
+                ? Optional.empty()
+                : Optional.of(Blocker.ANALYSIS);
     }
 
-    private DesiredReplicas desiredWhileHeld() {
-        if (rollout.phase() == Phase.DONE) {
-            return onlyNewRelease();
-        }
-        if (rollout.phase() == Phase.AWAITING_SCALE_DOWN) {
-            return alongsidePreviousRelease(region.nodes());
-        }
-        if (shiftsTrafficInSteps()) {
-            return alongsidePreviousRelease(
-                    strategy.instanceCountAt(strategy.steps().get(rollout.step()), region.nodes()));
-        }
-        // The previous release is known to work.
-        long knownGood = rollout.previousRelease().orElse(region.release());
-        return DesiredReplicas.atLeast(region.nodes(), knownGood, region.replicas());
+    private boolean isPromoted() {
+        return rollout.promotion() != Promotion.NONE;
     }
 
-    private Decision decide() {
-        if (rollout.phase() == Phase.DEPLOYING && region.nodes() == 0) {
-            // A region without instances cannot validate the release. It waits until it needs instances again or the
-            // other regions finish.
-            return new Decision(Rollout.waiting(rollout.previousRelease(), now), onlyNewRelease());
-        }
-        return switch (rollout.phase()) {
-            case WAITING, ROLLED_BACK -> new Decision(rollout, singleRelease(rollout.previousRelease()));
-            case DEPLOYING -> detectFailure().map(this::rollBack).orElseGet(this::decideDeploying);
-            case AWAITING_SCALE_DOWN -> detectFailure().map(this::rollBack).orElseGet(this::decideScaleDown);
-            case DONE -> decideDone();
-            case ROLLING_BACK -> decideRollback();
-        };
-    }
-
-    private Decision rollBack(String reason) {
-        Rollout rollingBack = rollout.rollBack(Optional.of(reason), now);
-        return decide(new RegionRolloutSnapshot(
-                now,
-                region.plan(),
-                region.release(),
-                rollingBack,
-                region.nodes(),
-                region.replicas(),
-                region.finished(),
-                Map.of()));
-    }
-
-    private Decision decideDeploying() {
-        return shiftsTrafficInSteps() ? decideStep() : decideRolling();
-    }
-
-    /** Without a previous release there is no traffic to shift. */
-    private boolean shiftsTrafficInSteps() {
-        return strategy.type() != Strategy.Type.ROLLING
-                && rollout.previousRelease().isPresent();
-    }
-
-    private Decision decideRolling() {
-        boolean done =
-                region.countReady(region.release()) >= region.nodes() && !region.hasReleasesOtherThan(region.release());
-        return new Decision(done ? enterPhase(rollout, Phase.DONE) : rollout, onlyNewRelease());
-    }
-
-    private Decision decideStep() {
-        Strategy.Step step = strategy.steps().get(rollout.step());
-        int needed = strategy.instanceCountAt(step, region.nodes());
-        boolean ready = region.countReady(region.release()) >= needed;
-        Rollout next = rollout.updateHold(ready, region.plan().progressDeadline(), now);
-        if (!ready) {
-            return new Decision(next, alongsidePreviousRelease(needed));
-        }
-        next = next.withShare(step.share());
-        if (isHeldLongEnough(next, step)) {
-            Optional<String> slower = latencyFailure();
-            if (slower.isPresent() && !next.promoted()) {
-                return rollBack(slower.get());
-            }
-            boolean last = rollout.step() == strategy.steps().size() - 1;
-            next = last ? enterPhase(next, Phase.AWAITING_SCALE_DOWN) : next.atStep(rollout.step() + 1, now);
-        }
-        return new Decision(next, alongsidePreviousRelease(needed));
-    }
-
-    private boolean isHeldLongEnough(Rollout held, Strategy.Step step) {
-        boolean elapsed = held.holdingSince()
-                .filter(holdStart -> !now.isBefore(holdStart.plus(step.hold())))
-                .isPresent();
-        return held.promoted() || (elapsed && !step.approval());
-    }
-
-    private Decision decideScaleDown() {
-        boolean elapsed = rollout.promoted() || !now.isBefore(rollout.since().plus(strategy.scaleDownDelay()));
-        // Retain the previous instances for a rollback until the new release is fully ready.
-        if (!elapsed || region.countReady(region.release()) < region.nodes()) {
-            return new Decision(rollout, alongsidePreviousRelease(region.nodes()));
-        }
-        boolean done = !region.hasReleasesOtherThan(region.release());
-        return new Decision(done ? enterPhase(rollout, Phase.DONE) : rollout, onlyNewRelease());
-    }
-
-    private Decision decideDone() {
-        Optional<String> fault = region.isBaking() ? detectFailure() : progressDeadlineFailure();
-        return fault.filter(_ -> !region.finished())
-                .map(this::rollBack)
-                .orElseGet(() -> new Decision(rollout, desiredWhileHeld()));
+    private boolean isFullyReady() {
+        return region.countReady(region.release()) >= region.nodes();
     }
 
     private Decision decideRollback() {
@@ -194,10 +265,11 @@ final class RegionRolloutDecider {
                             region.nodes(),
                             region.plan().progressDeadline().toSeconds());
             Rollout ended = rollout.transitionTo(Phase.ROLLED_BACK, now).addFailure(reason);
-            return new Decision(ended, singleRelease(rollout.previousRelease()));
+            return new Decision(ended, onlyPreviousRelease());
         }
-        if (shiftsTrafficInSteps()) {
-            boolean served = region.countReady(before) >= region.minReadyReplicas();
+        if (region.shiftsTrafficInSteps()) {
+            // A single unready instance must not keep the traffic on a failed release.
+            boolean served = 2L * region.countReady(before) >= region.nodes();
             boolean withinScaleDownDelay = now.isBefore(rollout.since().plus(strategy.scaleDownDelay()));
             if (!served || withinScaleDownDelay) {
                 return new Decision(
@@ -205,13 +277,21 @@ final class RegionRolloutDecider {
             }
         }
         boolean done = region.countReady(before) >= region.nodes() && !region.hasReleasesOtherThan(before);
-        return new Decision(
-                done ? rollout.transitionTo(Phase.ROLLED_BACK, now) : rollout,
-                singleRelease(rollout.previousRelease()));
+        return new Decision(done ? rollout.transitionTo(Phase.ROLLED_BACK, now) : rollout, onlyPreviousRelease());
     }
 
     private DesiredReplicas onlyNewRelease() {
         return singleRelease(Optional.of(region.release()));
+    }
+
+    private DesiredReplicas onlyPreviousRelease() {
+        return singleRelease(rollout.previousRelease());
+    }
+
+    /** Retains the live instances, and replaces lost ones with the previous release, which is known to work. */
+    private DesiredReplicas currentInstances() {
+        return DesiredReplicas.atLeast(
+                region.nodes(), rollout.previousRelease().orElse(region.release()), region.replicas());
     }
 
     /** Returns the counts for running only the given release. Without a release, the counts stay unchanged. */
@@ -232,56 +312,8 @@ final class RegionRolloutDecider {
         return new DesiredReplicas(counts, all + strategy.maxSurge(), region.minReadyReplicas());
     }
 
-    private Optional<String> detectFailure() {
-        return errorRateFailure().or(this::progressDeadlineFailure);
-    }
-
-    private Optional<String> progressDeadlineFailure() {
-        return isProgressDeadlineExceeded()
-                ? Optional.of("only %d of %d instances were ready, with no progress for %d s"
-                        .formatted(
-                                rollout.hasAllTraffic() ? region.countReady(region.release()) : rollout.ready(),
-                                region.nodes(),
-                                region.plan().progressDeadline().toSeconds()))
-                : Optional.empty();
-    }
-
     private boolean isProgressDeadlineExceeded() {
         return rollout.holdingSince().isEmpty()
                 && !now.isBefore(rollout.progressedAt().plus(region.plan().progressDeadline()));
-    }
-
-    /** Returns a failure reason if enough responses show that the new release has too many more errors. */
-    private Optional<String> errorRateFailure() {
-        double allowed = statsFor(rollout.previousRelease())
-                        .map(ReleaseStats::errorPercent)
-                        .orElse(0.0)
-                + strategy.analysis().maxErrorPercent();
-        return statsFor(Optional.of(region.release()))
-                .filter(stats -> stats.errors() >= MIN_ERROR_COUNT && stats.errorPercent() > allowed)
-                .map(stats ->
-                        "%.1f%% of its responses were errors (limit %.1f%%)".formatted(stats.errorPercent(), allowed));
-    }
-
-    /** Returns a failure reason if enough responses show that the new release is significantly slower. */
-    private Optional<String> latencyFailure() {
-        Optional<Duration> before = statsFor(rollout.previousRelease()).map(ReleaseStats::meanLatency);
-        Optional<Duration> after = statsFor(Optional.of(region.release())).map(ReleaseStats::meanLatency);
-        if (before.isEmpty() || after.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean slower = after.get().toNanos()
-                > before.get().toNanos() * strategy.analysis().maxSlowdown();
-        boolean noticeable = after.get().minus(before.get()).compareTo(MIN_LATENCY_INCREASE) > 0;
-        return slower && noticeable
-                ? Optional.of("its mean latency was %d ms, compared with %d ms for the previous release"
-                        .formatted(after.get().toMillis(), before.get().toMillis()))
-                : Optional.empty();
-    }
-
-    /** Returns the statistics of a release if it has served enough requests to be evaluated. */
-    private Optional<ReleaseStats> statsFor(Optional<Long> release) {
-        return release.map(region.releaseStats()::get)
-                .filter(stats -> stats.requests() >= strategy.analysis().minRequests());
     }
 }

@@ -1,10 +1,12 @@
 package dev.holdfast.region.deployment.decision;
 
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /**
  * All inputs to a rollout decision for one region.
@@ -14,11 +16,11 @@ import java.util.Map;
  * @param nodes the desired number of serving instances
  * @param replicas all instances that are meant to be running
  * @param finished whether the deployment has finished, after which the release is no longer evaluated
- * @param releaseStats request statistics by release since the current step started. A previous release that now
- *     receives no traffic uses its statistics since the deployment started. Empty if no gateway reports or the
- *     deployment has finished
+ * @param off whether a routing control keeps the application's traffic out of the region
  */
+@RecordBuilder
 public record RegionRolloutSnapshot(
+        RegionId id,
         Instant now,
         RolloutPlan plan,
         long release,
@@ -26,11 +28,21 @@ public record RegionRolloutSnapshot(
         int nodes,
         List<Replica> replicas,
         boolean finished,
-        Map<Long, ReleaseStats> releaseStats) {
+        boolean off,
+        ReleaseEvidence evidence)
+        implements RegionRolloutSnapshotBuilder.With {
 
     public RegionRolloutSnapshot {
         replicas = List.copyOf(replicas);
-        releaseStats = Map.copyOf(releaseStats);
+    }
+
+    boolean shiftsTrafficInSteps() {
+        return rollout.shiftsTrafficInSteps(plan.strategy());
+    }
+
+    /** Returns whether the instance belongs to a superseded release: neither the new nor the previous one. */
+    boolean isSuperseded(Replica replica) {
+        return replica.release() != release && !rollout.previousRelease().equals(Optional.of(replica.release()));
     }
 
     int countReady(long ofRelease) {
@@ -53,11 +65,6 @@ public record RegionRolloutSnapshot(
     boolean isMajorityReady() {
         int live = countLive();
         return live == 0 || 2L * countReady(release) > live;
-    }
-
-    /** Returns whether the region is still within the bake time that the next wave waits for. */
-    boolean isBaking() {
-        return now.isBefore(rollout.since().plus(plan.bakeTime()));
     }
 
     /** Returns whether any instance belongs to a release other than {@code number}. */

@@ -1,16 +1,35 @@
 package dev.holdfast.region.deployment.decision;
 
-import java.time.Duration;
+import dev.holdfast.model.traffic.LatencyHistogram;
 
 /**
- * Request statistics of one release since the start of a step, as counted by the gateways.
+ * The requests of one release during some period, as counted by the gateways.
  *
- * @param errors requests with no response or with a status of 500 or higher
- * @param meanLatency mean latency of all responses; zero if there were none
+ * @param errors requests with a server error or without a response
+ * @param latency the response times of the other requests
+ * @param warmLatency the part of {@code latency} from instances that had completed their warm-up
  */
-public record ReleaseStats(long requests, long errors, Duration meanLatency) {
+public record ReleaseStats(long requests, long errors, LatencyHistogram latency, LatencyHistogram warmLatency) {
 
-    double errorPercent() {
-        return requests == 0 ? 0 : 100.0 * errors / requests;
+    public static final ReleaseStats EMPTY = new ReleaseStats(0, 0, LatencyHistogram.EMPTY, LatencyHistogram.EMPTY);
+
+    public ReleaseStats plus(ReleaseStats other) {
+        return new ReleaseStats(
+                requests + other.requests,
+                errors + other.errors,
+                latency.plus(other.latency),
+                warmLatency.plus(other.warmLatency));
+    }
+
+    public ReleaseStats minus(ReleaseStats earlier) {
+        return new ReleaseStats(
+                requests - earlier.requests,
+                errors - earlier.errors,
+                latency.minus(earlier.latency),
+                warmLatency.minus(earlier.warmLatency));
+    }
+
+    Proportion errorRate() {
+        return new Proportion(errors, requests);
     }
 }

@@ -8,9 +8,10 @@ import java.time.Instant;
  *
  * @param release the number of its deployment
  * @param condition its observed condition
+ * @param hasWeight whether its node has a positive weight
  * @param since when it was created
  */
-public record Replica(NodeId node, long release, Condition condition, Instant since) {
+public record Replica(NodeId node, long release, Condition condition, boolean hasWeight, Instant since) {
 
     /** The observed condition of an instance. */
     public enum Condition {

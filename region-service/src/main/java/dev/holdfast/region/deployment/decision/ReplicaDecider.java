@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Decides which instances to create and remove next in a region, so that enough of them are always ready. */
 final class ReplicaDecider {
@@ -27,8 +28,10 @@ final class ReplicaDecider {
         }
     }
 
-    static Changes decide(DesiredReplicas desired, List<Replica> replicas) {
-        return new Changes(missingByRelease(desired, replicas), surplusNodes(desired, replicas));
+    /** An instance counts toward the availability of the region only if it is ready and has one of these weights. */
+    static Changes decide(DesiredReplicas desired, List<Replica> replicas, Map<NodeId, Integer> weights) {
+        Predicate<Replica> serves = replica -> replica.isReady() && weights.getOrDefault(replica.node(), 0) > 0;
+        return new Changes(missingByRelease(desired, replicas), surplusNodes(desired, replicas, serves));
     }
 
     private static Map<Long, Integer> missingByRelease(DesiredReplicas desired, List<Replica> replicas) {
@@ -46,20 +49,21 @@ final class ReplicaDecider {
         return missing;
     }
 
-    private static List<NodeId> surplusNodes(DesiredReplicas desired, List<Replica> replicas) {
+    private static List<NodeId> surplusNodes(
+            DesiredReplicas desired, List<Replica> replicas, Predicate<Replica> serves) {
         Map<Long, Integer> remaining = new TreeMap<>();
         replicas.forEach(replica -> remaining.merge(replica.release(), 1, Integer::sum));
-        long ready = replicas.stream().filter(Replica::isReady).count();
+        long serving = replicas.stream().filter(serves).count();
         List<NodeId> surplus = new ArrayList<>();
         for (Replica replica : replicas.stream().sorted(REMOVAL_ORDER).toList()) {
             int ofRelease = remaining.getOrDefault(replica.release(), 0);
-            boolean neededForAvailability = replica.isReady() && ready <= desired.minReady();
+            boolean neededForAvailability = serves.test(replica) && serving <= desired.minReady();
             if (ofRelease <= desired.countFor(replica.release()) || neededForAvailability) {
                 continue;
             }
             surplus.add(replica.node());
             remaining.put(replica.release(), ofRelease - 1);
-            ready -= replica.isReady() ? 1 : 0;
+            serving -= serves.test(replica) ? 1 : 0;
         }
         return surplus;
     }

@@ -3,10 +3,10 @@ package dev.holdfast.region.deployment.decision;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.deployment.model.Rollout;
-import dev.holdfast.region.deployment.model.Strategy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Splits the traffic of a region between releases by setting node weights. */
@@ -19,34 +19,74 @@ public final class TrafficWeights {
 
     private TrafficWeights() {}
 
-    static Map<NodeId, Integer> compute(Rollout rollout, RegionRolloutSnapshot region) {
-        Map<Boolean, List<Replica>> byIsNewRelease = region.replicas().stream()
-                .collect(Collectors.partitioningBy(replica -> replica.release() == region.release()));
-        List<Replica> candidates = byIsNewRelease.getOrDefault(true, List.of());
-        List<Replica> others = byIsNewRelease.getOrDefault(false, List.of());
-        Map<NodeId, Integer> weights = new HashMap<>();
-        if (!isSplit(rollout, region)) {
-            region.replicas().forEach(replica -> weights.put(replica.node(), BASE_WEIGHT));
-            return weights;
+    /** @param otherRegionServes whether a region that is on, and is not catching up, has a ready instance */
+    static Map<NodeId, Integer> compute(RegionRolloutSnapshot region, boolean otherRegionServes) {
+        Rollout rollout = region.rollout();
+        if (rollout.catchingUp()) {
+            Predicate<Replica> isCurrent = replica -> rollout.hasEnded() && isOfServingRelease(replica, region);
+            // An outdated release is better than none.
+            boolean lastResort = !otherRegionServes
+                    && region.replicas().stream().filter(Replica::isReady).noneMatch(isCurrent);
+            return equalWeights(region, replica -> lastResort || isCurrent.test(replica));
         }
-        int share = effectiveShare(rollout.share(), candidates, others);
+        if (region.shiftsTrafficInSteps() && !rollout.hasEnded()) {
+            return splitWeights(region);
+        }
+        // An instance that is to be replaced keeps its traffic until then, but gets none if it has none.
+        return equalWeights(
+                region,
+                replica -> replica.hasWeight()
+                        || isOfServingRelease(replica, region)
+                        || (rollout.phase() == Rollout.Phase.DEPLOYING && replica.release() == region.release()));
+    }
+
+    /** Returns the percentage of the traffic that these weights send to the new release. */
+    static int actualShare(RegionRolloutSnapshot region, Map<NodeId, Integer> weights) {
+        long all = 0;
+        long ofNewRelease = 0;
+        for (Replica replica : region.replicas()) {
+            int weight = replica.isReady() ? weights.getOrDefault(replica.node(), 0) : 0;
+            all += weight;
+            ofNewRelease += replica.release() == region.release() ? weight : 0;
+        }
+        return all == 0 ? 0 : (int) Math.round((double) FULL_SHARE * ofNewRelease / all);
+    }
+
+    /** In a region that has no known release, every instance qualifies. */
+    private static boolean isOfServingRelease(Replica replica, RegionRolloutSnapshot region) {
+        return region.rollout().servingRelease(region.release()).orElse(replica.release()) == replica.release();
+    }
+
+    private static Map<NodeId, Integer> equalWeights(RegionRolloutSnapshot region, Predicate<Replica> receivesTraffic) {
+        return region.replicas().stream()
+                .collect(Collectors.toMap(Replica::node, replica -> receivesTraffic.test(replica) ? BASE_WEIGHT : 0));
+    }
+
+    private static Map<NodeId, Integer> splitWeights(RegionRolloutSnapshot region) {
+        List<Replica> candidates = region.replicas().stream()
+                .filter(replica -> replica.release() == region.release())
+                .toList();
+        List<Replica> others = region.replicas().stream()
+                .filter(replica -> replica.release() != region.release())
+                .filter(replica -> replica.hasWeight() || !region.isSuperseded(replica))
+                .toList();
+        int share = effectiveShare(region, candidates, others);
         int all = region.nodes() * BASE_WEIGHT;
+        Map<NodeId, Integer> weights = new HashMap<>(equalWeights(region, _ -> false));
         candidates.forEach(replica -> weights.put(replica.node(), weightPerNode(all, share, candidates.size())));
         others.forEach(replica -> weights.put(replica.node(), weightPerNode(all, FULL_SHARE - share, others.size())));
         return weights;
     }
 
-    private static boolean isSplit(Rollout rollout, RegionRolloutSnapshot region) {
-        return region.plan().strategy().type() != Strategy.Type.ROLLING
-                && rollout.previousRelease().isPresent()
-                && !rollout.hasEnded();
-    }
-
-    /** Adjusts the new release's share so that traffic never goes only to unready instances if others are ready. */
-    private static int effectiveShare(int share, List<Replica> candidates, List<Replica> others) {
+    /** Moves all traffic to the release that has ready instances: always to the previous one, to the new one on request. */
+    private static int effectiveShare(RegionRolloutSnapshot region, List<Replica> candidates, List<Replica> others) {
+        int share = region.rollout().share();
         boolean candidatesServe = candidates.stream().anyMatch(Replica::isReady);
         boolean othersServe = others.stream().anyMatch(Replica::isReady);
-        if (share == 0 && candidatesServe && !othersServe) {
+        if (share == 0
+                && candidatesServe
+                && !othersServe
+                && region.plan().strategy().fallbackToNewRelease()) {
             return FULL_SHARE;
         }
         return share == FULL_SHARE && othersServe && !candidatesServe ? 0 : share;

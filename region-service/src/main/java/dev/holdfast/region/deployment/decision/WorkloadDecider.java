@@ -14,7 +14,6 @@ import dev.holdfast.region.deployment.decision.DeploymentSnapshot.RegionState;
 import dev.holdfast.region.deployment.decision.InstanceScheduler.Assignment;
 import dev.holdfast.region.deployment.decision.Replica.Condition;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot.DeployedApplication;
-import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.ForcedRestart;
@@ -130,10 +129,7 @@ public final class WorkloadDecider {
     private Deployment advanceDeployment(DeployedApplication deployed, Function<Long, NodeId> idGenerator) {
         Map<RegionId, RegionState> regions = new HashMap<>();
         Deployment deployment = withAllRegions(deployed);
-        deployment
-                .regions()
-                .keySet()
-                .forEach(region -> regions.put(region, regionState(deployed.application(), region)));
+        deployment.regions().keySet().forEach(region -> regions.put(region, regionState(deployed, region)));
         DeploymentDecider.Decision decision =
                 DeploymentDecider.decide(new DeploymentSnapshot(snapshot.now(), deployment, regions));
         Map<NodeId, Integer> weights = new HashMap<>(decision.weights());
@@ -171,17 +167,22 @@ public final class WorkloadDecider {
                         finished.state() == DeploymentState.SUCCEEDED ? Phase.DONE : Phase.ROLLED_BACK, snapshot.now());
     }
 
-    private RegionState regionState(Application application, RegionId region) {
+    private RegionState regionState(DeployedApplication deployed, RegionId region) {
         List<Replica> replicas = new ArrayList<>(pods.replicas(region));
         snapshot.instances().stream()
                 .filter(instance -> instance.region().equals(region) && instance.state() == Instance.State.RUNNING)
-                .map(instance ->
-                        new Replica(instance.node(), instance.release(), replicaCondition(instance), instance.since()))
+                .map(instance -> new Replica(
+                        instance.node(),
+                        instance.release(),
+                        replicaCondition(instance),
+                        hasWeight(instance.node()),
+                        instance.since()))
                 .forEach(replicas::add);
         return new RegionState(
-                pods.desiredReplicas(application, region),
+                pods.desiredReplicas(deployed.application(), region),
                 replicas,
-                snapshot.observed().releaseStats().getOrDefault(region, Map.of()));
+                deployed.offRegions().contains(region),
+                snapshot.observed().evidence().getOrDefault(region, ReleaseEvidence.NONE));
     }
 
     private Condition replicaCondition(Instance instance) {
@@ -222,6 +223,11 @@ public final class WorkloadDecider {
                 .flatMap(cluster -> cluster.healthOf(id))
                 .filter(NodeHealth::routable)
                 .isPresent();
+    }
+
+    private boolean hasWeight(NodeId id) {
+        Node node = nodes.get(id);
+        return node != null && node.weight() > 0;
     }
 
     private void setWeight(NodeId id, int weight) {

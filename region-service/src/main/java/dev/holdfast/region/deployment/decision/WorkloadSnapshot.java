@@ -5,6 +5,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateView;
@@ -15,13 +16,14 @@ import dev.holdfast.region.deployment.model.ForcedRestart;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
-import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.Scaling;
+import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,13 +69,16 @@ public record WorkloadSnapshot(
     /**
      * An application and its latest deployment.
      *
-     * @param releases by number: the release of the deployment, the previous releases of its regions, and all running
-     *     releases
+     * @param releases the deployments that define a needed release, by number: the latest, the previous releases of its
+     *     regions, and all running releases
+     * @param offRegions the regions from which routing controls keep the application's traffic
      */
-    public record DeployedApplication(Application application, Deployment newest, Map<Long, Release> releases) {
+    public record DeployedApplication(
+            Application application, Deployment newest, Map<Long, Deployment> releases, Set<RegionId> offRegions) {
 
         public DeployedApplication {
             releases = Map.copyOf(releases);
+            offRegions = Set.copyOf(offRegions);
         }
 
         static DeployedApplication of(
@@ -82,7 +87,7 @@ public record WorkloadSnapshot(
                 Deployment newest,
                 List<Instance> instances,
                 List<PodSet> pods) {
-            Map<Long, Release> releases = new HashMap<>(Map.of(newest.number(), newest.release()));
+            Map<Long, Deployment> releases = new HashMap<>(Map.of(newest.number(), newest));
             Stream.of(
                             newest.regions().values().stream().flatMap(rollout -> rollout.previousRelease().stream()),
                             instances.stream().map(Instance::release),
@@ -91,23 +96,41 @@ public record WorkloadSnapshot(
                     .distinct()
                     .filter(number -> number != newest.number())
                     .forEach(number -> view.resource(RegionResources.DEPLOYMENT, application.cluster(), number)
-                            .ifPresent(deployment -> releases.put(number, deployment.release())));
+                            .ifPresent(deployment -> releases.put(number, deployment)));
             return new DeployedApplication(
-                    application.withScales(Workloads.scalesOf(view, application.cluster())), newest, releases);
+                    application.withScales(Workloads.scalesOf(view, application.cluster())),
+                    newest,
+                    releases,
+                    offRegions(view, application.cluster()));
+        }
+
+        /** Includes a failed region that keeps the minimum share for the sake of another cluster. */
+        private static Set<RegionId> offRegions(StateView view, ClusterId application) {
+            DisabledRegions disabled = DisabledRegions.of(view.routingControls());
+            Set<RegionId> off = new HashSet<>(disabled.forCluster(application));
+            disabled.shares().forEach((region, share) -> {
+                if (share <= Evacuation.MINIMUM_SHARE) {
+                    off.add(region);
+                }
+            });
+            return off;
         }
 
         boolean runsOnKubernetes(long release) {
-            Release found = releases.get(release);
-            return found != null && found.runsOnKubernetes();
+            Deployment found = releases.get(release);
+            return found != null && found.release().runsOnKubernetes();
         }
 
-        /** Returns whether the Kubernetes autoscaler controls the replica count; never during a rollout. */
+        /** Returns whether the Kubernetes autoscaler controls the replica count; never while a rollout needs two releases. */
         public boolean isAutoscaledByKubernetes(PodSet pods) {
             Rollout rollout = newest.regions().get(pods.region());
             ApplicationSpec.RegionSettings regional =
                     application.settings().regions().get(pods.region());
             return rollout != null
-                    && rollout.hasEnded()
+                    && (rollout.hasEnded()
+                            || (rollout.hasAllTraffic()
+                                    && !rollout.shiftsTrafficInSteps(
+                                            newest.plan().strategy())))
                     && rollout.servingRelease(newest.number()).equals(Optional.of(pods.release()))
                     && regional != null
                     && regional.scaling().flatMap(Scaling::cpu).isPresent();
@@ -121,7 +144,7 @@ public record WorkloadSnapshot(
      * @param drainedNodes instances to which no gateway has requests in flight anymore
      * @param unroutedNodes instances to which no gateway sends new requests anymore
      * @param stoppedInstances instances that their host reports as permanently stopped
-     * @param releaseStats request statistics by region and release since the current step started
+     * @param evidence the input of release analysis by region
      * @param pods the Kubernetes state by region and release; omits regions whose API is unreachable
      * @param restarts how many times the process of each instance and pod has exited unexpectedly, counted at the exit;
      *     omits those whose host or Kubernetes API is not reporting. A forced restart counts as soon as it is decided
@@ -132,7 +155,7 @@ public record WorkloadSnapshot(
             Set<NodeId> drainedNodes,
             Set<NodeId> unroutedNodes,
             Set<NodeId> stoppedInstances,
-            Map<RegionId, Map<Long, ReleaseStats>> releaseStats,
+            Map<RegionId, ReleaseEvidence> evidence,
             Map<RegionId, Map<Long, ObservedPods>> pods,
             Map<NodeId, Integer> restarts,
             ObservedProcesses processes) {
@@ -145,7 +168,7 @@ public record WorkloadSnapshot(
             drainedNodes = Set.copyOf(drainedNodes);
             unroutedNodes = Set.copyOf(unroutedNodes);
             stoppedInstances = Set.copyOf(stoppedInstances);
-            releaseStats = Map.copyOf(releaseStats);
+            evidence = Map.copyOf(evidence);
             pods = Map.copyOf(pods);
             restarts = Map.copyOf(restarts);
         }

@@ -2,6 +2,7 @@ package dev.holdfast.region.deployment.kubernetes;
 
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
+import dev.holdfast.region.deployment.model.InstanceSettings;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import java.util.Optional;
@@ -16,10 +17,12 @@ public record DesiredPods(PodSet pods, Optional<Spec> spec) {
     /**
      * The inputs from which the manifests are generated.
      *
+     * @param instances the environment and resources that the release has in the region
      * @param autoscalerMinReplicas the minimum replica count while Kubernetes autoscales the release; otherwise empty
      */
     public record Spec(
             Release release,
+            InstanceSettings instances,
             ApplicationSpec application,
             ClusterSpec cluster,
             Optional<Integer> autoscalerMinReplicas) {}

@@ -145,9 +145,9 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .build();
         }
 
-        /** The application's resources in the region take precedence over those of the container. */
+        /** The resources of the region take precedence over those of the container. */
         private ResourceRequirements resources() {
-            Resources regional = spec.application().resourcesIn(pods.region());
+            Resources regional = spec.instances().resources();
             ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder();
             regional.cpu().or(container::cpu).ifPresent(cpu -> resources.addToRequests("cpu", new Quantity(cpu)));
             regional.memory()
@@ -160,9 +160,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
 
         private List<EnvVar> environment() {
             Map<String, String> variables = new TreeMap<>(Map.of("PORT", Integer.toString(container.port())));
-            spec.application()
-                    .environmentOf(spec.release(), pods.region())
-                    .forEach((name, value) -> variables.put(name, secrets.reveal(value)));
+            spec.instances().environment().forEach((name, value) -> variables.put(name, secrets.reveal(value)));
             return variables.entrySet().stream()
                     .map(variable -> new EnvVarBuilder()
                             .withName(variable.getKey())

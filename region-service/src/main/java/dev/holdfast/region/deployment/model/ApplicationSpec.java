@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -41,11 +42,12 @@ public record ApplicationSpec(
      * The settings of an application in one region.
      *
      * @param nodes number of instances, or the initial number with {@code scaling}
-     * @param environment environment variables, which override those of the release. Values are shown as {@code ***}.
-     *     Defaults to none.
+     * @param environment environment variables, which override those of the release. A change takes effect with the
+     *     next deployment. Values are shown as {@code ***}. Defaults to none.
      * @param scaling autoscaling settings. Requires at least one of {@code nodeRate}, {@code latency} and {@code cpu}.
      *     Disabled by default.
-     * @param resources resources per instance, which override those of the release
+     * @param resources resources per instance, which override those of the release. A change takes effect with the next
+     *     deployment.
      */
     public record RegionSettings(
             @NotNull @Min(0) @Max(1000) Integer nodes,
@@ -83,20 +85,14 @@ public record ApplicationSpec(
         return regional == null ? 0 : regional.nodes();
     }
 
-    /** Returns the resources of each instance in the region. */
-    public Resources resourcesIn(RegionId region) {
-        RegionSettings regional = regions.get(region);
-        return regional == null ? Resources.NONE : regional.resources();
-    }
-
-    /** Returns the environment of the release's instances in the region. Regional variables take precedence. */
-    public Map<String, Secret> environmentOf(Release release, RegionId region) {
-        Map<String, Secret> environment = new HashMap<>(release.environment());
-        RegionSettings regional = regions.get(region);
-        if (regional != null) {
-            environment.putAll(regional.environment());
-        }
-        return environment;
+    /** Returns the environment and resources that a deployment records for each region. */
+    public Map<RegionId, InstanceSettings> instanceSettings() {
+        return regions.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        regional -> new InstanceSettings(
+                                regional.getValue().environment(),
+                                regional.getValue().resources())));
     }
 
     /** Returns a copy with the instance counts of {@code scales} in regions that use autoscaling. */

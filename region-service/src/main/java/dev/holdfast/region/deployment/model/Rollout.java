@@ -1,5 +1,6 @@
 package dev.holdfast.region.deployment.model;
 
+import dev.holdfast.model.id.RegionId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,15 +9,18 @@ import java.util.Optional;
 /**
  * The progress of a deployment in one region.
  *
- * @param phase phase in this region. {@code AWAITING_SCALE_DOWN} retains the old instances for a fast rollback.
  * @param previousRelease number of the region's previous deployment, if any
- * @param step current strategy step, starting at 0
- * @param share percentage of the region's traffic routed to the new release
- * @param since start time of the phase or step
+ * @param step current traffic step, or current batch of a rolling deployment, starting at 0
+ * @param share percentage of the region's traffic that the current step assigns to the new release
+ * @param actualShare percentage that the new release receives, given the weights of the ready instances
+ * @param since start time of the phase or step. {@code AWAITING_SCALE_DOWN} keeps the start time of the bake
  * @param holdingSince time since which the step's instances have been ready
  * @param ready highest number of instances of the target release that were ready at once
  * @param progressedAt time of the last progress
- * @param promoted whether an operator has ended the current hold
+ * @param blocked present if the hold has elapsed, but the region cannot proceed
+ * @param catchingUp whether the region was off during the deployment. It then follows the result of the other regions,
+ *     and only instances of the resulting release receive traffic
+ * @param analysis the last recorded analysis; empty until the region starts
  * @param failure failure that caused the rollback. Absent if nothing failed, as when an operator requested it.
  */
 @RecordBuilder
@@ -25,21 +29,27 @@ public record Rollout(
         Optional<Long> previousRelease,
         int step,
         int share,
+        int actualShare,
         Instant since,
         Optional<Instant> holdingSince,
         int ready,
         Instant progressedAt,
-        boolean promoted,
+        Promotion promotion,
+        Optional<Blocked> blocked,
+        boolean catchingUp,
+        Optional<AnalysisReport> analysis,
         Optional<String> failure)
         implements RolloutBuilder.With {
 
     /** The phase of a region during a deployment. */
     public enum Phase {
-        /** The region's wave has not started, or the region needs no instances. It runs the previous release. */
+        /** The region's wave has not started, or the region is off or needs no instances. */
         WAITING,
         /** Instances of the new release are created and receive traffic according to the strategy. */
         DEPLOYING,
-        /** The new release has all traffic. The previous instances are retained to allow an immediate rollback. */
+        /** The new release has all traffic, and must stay healthy for the bake time and pass the analysis. */
+        BAKING,
+        /** The bake has ended. The previous instances are retained to allow an immediate rollback. */
         AWAITING_SCALE_DOWN,
         /** Only the new release runs. */
         DONE,
@@ -49,14 +59,61 @@ public record Rollout(
         ROLLED_BACK
     }
 
+    /** The waits that an operator has ended. */
+    public enum Promotion {
+        NONE,
+        /** The wait of the current step or phase. */
+        STEP,
+        /** All remaining waits. */
+        FULL
+    }
+
+    /** What a region lacks to proceed. */
+    public enum Blocker {
+        /** The analysis is inconclusive. */
+        ANALYSIS,
+        /** The step requires the approval of an operator. */
+        APPROVAL,
+        /** Not all instances of the new release are ready. */
+        INSTANCES
+    }
+
+    /** What a region has been waiting for, and since when. */
+    public record Blocked(Blocker by, Instant since) {}
+
     /** Returns the rollout of a region whose wave has not started. */
     public static Rollout waiting(Optional<Long> before, Instant now) {
-        return new Rollout(Phase.WAITING, before, 0, 0, now, Optional.empty(), 0, now, false, Optional.empty());
+        return RolloutBuilder.builder()
+                .phase(Phase.WAITING)
+                .previousRelease(before)
+                .since(now)
+                .progressedAt(now)
+                .promotion(Promotion.NONE)
+                .build();
+    }
+
+    /**
+     * Returns the rollout with which the next deployment starts, if this one belongs to {@code release}. A region that is
+     * still catching up does not serve its outdated release again.
+     */
+    public Rollout successor(long release, Instant now) {
+        return waiting(servingRelease(release), now).withCatchingUp(catchingUp);
     }
 
     /** Returns a copy in the next phase, starting now. */
     public Rollout transitionTo(Phase next, Instant now) {
-        return new Rollout(next, previousRelease, step, share, now, Optional.empty(), ready, now, false, failure);
+        return with().phase(next)
+                .since(now)
+                .holdingSince(Optional.empty())
+                .progressedAt(now)
+                .promotion(promotion == Promotion.FULL ? promotion : Promotion.NONE)
+                .blocked(Optional.empty())
+                .build();
+    }
+
+    /** Records what the region lacks, if anything. The time is retained while the blocker stays the same. */
+    public Rollout blockedBy(Optional<Blocker> blocker, Instant now) {
+        return blocked.map(Blocked::by).equals(blocker) ? this : withBlocked(blocker.map(by -> new Blocked(by, now)));
     }
 
     /** Returns a copy at the next step, starting now. */
@@ -72,7 +129,7 @@ public record Rollout(
         return switch (phase) {
             case ROLLING_BACK, ROLLED_BACK -> this;
             case WAITING -> transitionTo(Phase.ROLLED_BACK, now);
-            case DEPLOYING, AWAITING_SCALE_DOWN, DONE ->
+            case DEPLOYING, BAKING, AWAITING_SCALE_DOWN, DONE ->
                 transitionTo(Phase.ROLLING_BACK, now).withReady(0).withFailure(reason);
         };
     }
@@ -112,7 +169,27 @@ public record Rollout(
 
     /** Returns whether the new release has all traffic. */
     public boolean hasAllTraffic() {
+        return phase == Phase.BAKING || hasBaked();
+    }
+
+    /** Returns whether the new release has all traffic and has completed its bake. */
+    public boolean hasBaked() {
         return phase == Phase.AWAITING_SCALE_DOWN || phase == Phase.DONE;
+    }
+
+    /** Returns whether the region is returning, or has returned, to the previous release. */
+    public boolean hasStartedRollback() {
+        return phase == Phase.ROLLING_BACK || phase == Phase.ROLLED_BACK;
+    }
+
+    /** Returns whether both releases run side by side. Without a previous release there is no traffic to shift. */
+    public boolean shiftsTrafficInSteps(Strategy strategy) {
+        return strategy.type() != Strategy.Type.ROLLING && previousRelease.isPresent();
+    }
+
+    /** Returns the failure as a sentence about {@code region}; empty if nothing failed. */
+    public Optional<String> describeFailure(RegionId region) {
+        return failure.map(reason -> "rollout in region " + region + " failed: " + reason);
     }
 
     /** Returns the release that the region runs if nothing else changes: {@code release} or the previous one. */

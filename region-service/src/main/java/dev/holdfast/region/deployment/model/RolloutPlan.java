@@ -17,7 +17,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *
  * @param strategy strategy within each region
  * @param waves groups of regions, deployed in sequence. Unlisted regions go last. Defaults to all regions at once.
- * @param bakeTime time that a wave must stay healthy before the next starts. Defaults to {@code 1m}.
+ * @param bakeTime time that each wave must serve all its traffic without failing, before the next wave starts or the
+ *     deployment succeeds. Defaults to {@code 5m}.
  * @param progressDeadline time without progress after which a region fails. Defaults to {@code 10m}.
  * @param onFailure action in the other regions when one fails. The failed region always rolls back. Defaults to
  *     {@code HALT}.
@@ -32,7 +33,7 @@ public record RolloutPlan(
         OnFailure onFailure) {
 
     public static final RolloutPlan DEFAULT =
-            new RolloutPlan(Strategy.DEFAULT, List.of(), Duration.ofMinutes(1), Duration.ofMinutes(10), OnFailure.HALT);
+            new RolloutPlan(Strategy.DEFAULT, List.of(), Duration.ofMinutes(5), Duration.ofMinutes(10), OnFailure.HALT);
 
     /** What happens to the other regions when one fails. The failed region always rolls back. */
     public enum OnFailure {
@@ -47,7 +48,7 @@ public record RolloutPlan(
     public RolloutPlan {
         strategy = requireNonNullElse(strategy, Strategy.DEFAULT);
         waves = requireNonNullElse(waves, List.of());
-        bakeTime = requireNonNullElse(bakeTime, Duration.ofMinutes(1));
+        bakeTime = requireNonNullElse(bakeTime, Duration.ofMinutes(5));
         progressDeadline = requireNonNullElse(progressDeadline, Duration.ofMinutes(10));
         onFailure = requireNonNullElse(onFailure, OnFailure.HALT);
     }

@@ -263,14 +263,13 @@ class WorkloadApiTest extends ApiTest {
     }
 
     @Test
-    void allowsOneDeploymentAndOnlyActionsValidInItsState() {
+    void allowsOnlyActionsValidInStateOfDeployment() {
         expectProblem(post("/api/v1/deployments", DEPLOYMENT), 404, "application-not-found", null);
         declareAll();
         expectProblem(post("/api/v1/deployments", "{\"application\": \"shop\"}"), 422, "validation-failed", "release");
         MvcTestResult started = expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
         assertThat(started).hasStatus(HttpStatus.ACCEPTED);
         assertThat(started).bodyJson().extractingPath("$.id").isEqualTo("shop-1");
-        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 409, "deployment-in-progress", null);
 
         expectProblem(post("/api/v1/deployments/shop-1/resume", "{}"), 409, "invalid-deployment-state", null);
         MvcTestResult paused = expectSuccess(post("/api/v1/deployments/shop-1/pause", "{\"reason\": \"lunch\"}"));
@@ -283,6 +282,71 @@ class WorkloadApiTest extends ApiTest {
                 .extractingPath("$.items[0].release.version")
                 .isEqualTo("1.0");
         expectProblem(call(HttpMethod.GET, "/api/v1/deployments/shop-7"), 404, "deployment-not-found", null);
+    }
+
+    private Deployment stored(long number) {
+        return store.<Optional<Deployment>>read(
+                        view -> view.resource(RegionResources.DEPLOYMENT, new ClusterId("shop"), number))
+                .orElseThrow();
+    }
+
+    private Optional<Secret> recordedLevel(long number, String region) {
+        return Optional.ofNullable(stored(number)
+                .instanceSettingsIn(new RegionId(region))
+                .environment()
+                .get("LEVEL"));
+    }
+
+    @Test
+    void deploymentSupersedesUnfinishedOne() {
+        declareAll();
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+        expectSuccess(post("/api/v1/deployments/shop-2/abort", "{}"));
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+
+        assertThat(stored(1).state()).isEqualTo(DeploymentState.SUPERSEDED);
+        assertThat(stored(1).outcome()).hasValue("superseded by shop-2");
+        assertThat(stored(2).state()).isEqualTo(DeploymentState.ABORTED);
+        assertThat(stored(3).state()).isEqualTo(DeploymentState.RUNNING);
+        expectProblem(
+                post("/api/v1/deployments/shop-1/promote?full=true", "{}"), 409, "invalid-deployment-state", null);
+    }
+
+    @Test
+    void deploymentStartsWhileRegionWithoutHostsIsOff() {
+        declareAll();
+        expectSuccess(put("/api/v1/regions/us", EU));
+        expectSuccess(put("/api/v1/applications/shop", """
+                {"regions": {"eu": {"nodes": 2}, "us": {"nodes": 2}}}"""));
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 409, "insufficient-capacity", "application");
+
+        expectSuccess(put("/api/v1/routing-controls/us", "{\"state\": \"OFF\", \"reason\": \"lost\"}"));
+
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+    }
+
+    @Test
+    void revertRestoresRecordedEnvironmentAndRedeployAppliesCurrentOne() {
+        String application = """
+                {"regions": {"eu": {"nodes": 2, "environment": {"LEVEL": "%s"}}%s}}""";
+        declareAll();
+        expectSuccess(put("/api/v1/applications/shop", application.formatted("good", "")));
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+        expectSuccess(put("/api/v1/applications/shop", application.formatted("bad", "")));
+        expectSuccess(post("/api/v1/deployments", "{\"application\": \"shop\", \"redeploy\": \"shop-1\"}"));
+        MvcTestResult reverted =
+                expectSuccess(post("/api/v1/deployments", "{\"application\": \"shop\", \"revertTo\": \"shop-1\"}"));
+        expectSuccess(put("/api/v1/regions/us", EU));
+        expectSuccess(put(
+                "/api/v1/applications/shop",
+                application.formatted("bad", ", \"us\": {\"nodes\": 0, \"environment\": {\"LEVEL\": \"added\"}}")));
+
+        assertThat(recordedLevel(1, "eu")).hasValue(Secret.of("good"));
+        assertThat(recordedLevel(2, "eu")).hasValue(Secret.of("bad"));
+        assertThat(recordedLevel(3, "eu")).hasValue(Secret.of("good"));
+        assertThat(recordedLevel(3, "us")).hasValue(Secret.of("added"));
+        assertThat(body(reverted)).doesNotContain("good");
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.holdfast.region.deployment.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.Rollout.Phase;
@@ -13,10 +13,11 @@ import dev.holdfast.region.deployment.model.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
@@ -39,7 +40,8 @@ class DeploymentDeciderTest {
             case CANARY -> List.of(step(25, 10), step(50, 10), step(100, 10));
         };
         return new RolloutPlan(
-                new Strategy(type, 1, 0, steps, SCALE_DOWN_DELAY, Strategy.Analysis.DEFAULT),
+                new Strategy(
+                        type, 1, 0, Duration.ofSeconds(5), steps, SCALE_DOWN_DELAY, false, Strategy.Analysis.DEFAULT),
                 waves,
                 Duration.ofSeconds(20),
                 Duration.ofSeconds(60),
@@ -148,7 +150,7 @@ class DeploymentDeciderTest {
         List<List<RegionId>> waves = List.of(List.of(US), List.of(EU));
         RolloutSimulation good =
                 new RolloutSimulation(plan(Strategy.Type.ROLLING, waves, OnFailure.HALT), List.of(EU, US));
-        runUntil(good, US, Phase.DONE);
+        runUntil(good, US, Phase.BAKING);
         good.run(18);
         assertThat(good.rollout(EU).phase()).isEqualTo(Phase.WAITING);
         good.run(3);
@@ -240,10 +242,9 @@ class DeploymentDeciderTest {
     }
 
     @Test
-    void ignoresErrorsAfterBakeTime() {
+    void ignoresErrorsAfterLastBake() {
         RolloutSimulation simulation = world(Strategy.Type.ROLLING, OnFailure.ROLLBACK_ALL);
-        runUntil(simulation, EU, Phase.DONE);
-        simulation.run(25);
+        simulation.runUntil(MAX_TICKS, deployment -> deployment.state().isFinal());
         simulation.injectErrorResponses(2);
         simulation.run(MAX_TICKS);
         assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
@@ -268,7 +269,7 @@ class DeploymentDeciderTest {
         List<List<RegionId>> waves = List.of(List.of(US), List.of(EU));
         for (Strategy.Type type : Strategy.Type.values()) {
             RolloutSimulation simulation = new RolloutSimulation(plan(type, waves, OnFailure.HALT), List.of(EU, US));
-            runUntil(simulation, US, type == Strategy.Type.ROLLING ? Phase.DONE : Phase.AWAITING_SCALE_DOWN);
+            runUntil(simulation, US, Phase.BAKING);
             simulation.breakRelease(2);
             simulation.replicasIn(US).stream()
                     .filter(replica -> replica.release() == 2)
@@ -299,42 +300,267 @@ class DeploymentDeciderTest {
                 .hasValueSatisfying(reason -> assertThat(reason).contains("the previous release has 0 of"));
     }
 
-    private static RegionRolloutSnapshot canary(Duration held, ReleaseStats before, ReleaseStats after) {
-        Instant now = Instant.EPOCH.plus(held);
-        return new RegionRolloutSnapshot(
-                now,
-                plan(Strategy.Type.CANARY, List.of(), OnFailure.HALT),
-                2,
-                Rollout.waiting(Optional.of(1L), Instant.EPOCH)
-                        .transitionTo(Phase.DEPLOYING, Instant.EPOCH)
-                        .updateHold(true, Duration.ofSeconds(60), Instant.EPOCH),
-                4,
-                List.of(new Replica(new NodeId("canary"), 2, Replica.Condition.READY, Instant.EPOCH)),
-                false,
-                Map.of(1L, before, 2L, after));
+    private static RolloutPlan withStrategy(RolloutPlan plan, UnaryOperator<Strategy> change) {
+        return new RolloutPlan(
+                change.apply(plan.strategy()),
+                plan.waves(),
+                plan.bakeTime(),
+                plan.progressDeadline(),
+                plan.onFailure());
     }
 
-    @Test
-    void higherErrorRateFailsImmediately() {
-        RegionRolloutSnapshot faulty = canary(
-                Duration.ofSeconds(1),
-                new ReleaseStats(1000, 10, Duration.ofMillis(20)),
-                new ReleaseStats(100, 7, Duration.ofMillis(20)));
+    private static RolloutPlan plan(Strategy.Type type) {
+        return plan(type, List.of(), OnFailure.HALT);
+    }
 
-        assertThat(RegionRolloutDecider.decide(faulty).next().failure())
-                .hasValue("7.0% of its responses were errors (limit 6.0%)");
+    private static RolloutSimulation withoutTraffic(RolloutPlan plan) {
+        return new RolloutSimulation(plan, List.of(EU), ReleaseBehavior.HEALTHY, 0, 1);
+    }
+
+    private static void assertRunsOnly(RolloutSimulation simulation, RegionId region, long release) {
+        assertThat(simulation.replicasIn(region))
+                .hasSize(RolloutSimulation.NODES)
+                .allMatch(replica -> replica.release() == release);
+        assertThat(simulation.share(region, release)).isEqualTo(100);
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 20, 200, false", "10, 20, 200, true", "10, 5, 50, false", "10, 200, 300, false"})
-    void higherLatencyFailsAtEndOfHold(int held, int before, int after, boolean isFailure) {
-        RegionRolloutSnapshot slow = canary(
-                Duration.ofSeconds(held),
-                new ReleaseStats(1000, 0, Duration.ofMillis(before)),
-                new ReleaseStats(100, 0, Duration.ofMillis(after)));
+    @CsvSource({"ROLLING, DEPLOYING, 20", "CANARY, DEPLOYING, 25", "BLUE_GREEN, BAKING, 100"})
+    void releaseWithoutTrafficWaitsUntilItIsPromoted(Strategy.Type type, Phase phase, int share) {
+        RolloutSimulation simulation = withoutTraffic(plan(type));
+        simulation.run(MAX_TICKS);
 
-        assertThat(RegionRolloutDecider.decide(slow).next().failure().isPresent())
-                .isEqualTo(isFailure);
+        Rollout waiting = simulation.rollout(EU);
+        assertThat(waiting.phase()).isEqualTo(phase);
+        assertThat(waiting.actualShare()).isEqualTo(share);
+        assertThat(waiting.blocked().map(Rollout.Blocked::by)).hasValue(Rollout.Blocker.ANALYSIS);
+        assertThat(waiting.analysis().orElseThrow().message()).contains("0 of the required 100 requests");
+        assertThat(simulation.deployment().stalledSince()).isPresent();
+        assertThat(simulation.ready(EU, 1)).isEqualTo(RolloutSimulation.NODES);
+
+        for (int i = 0; i < 3; i++) {
+            simulation.applyAction(DeploymentAction.PROMOTE);
+            simulation.run(100);
+        }
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertThat(simulation.deployment().outcome()).hasValue("the analysis was inconclusive in regions [eu]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fullPromotionSkipsAllWaits(Strategy.Type type) {
+        RolloutSimulation simulation = withoutTraffic(plan(type));
+        simulation.applyAction(DeploymentAction.PROMOTE_FULLY);
+        simulation.run(30);
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertRunsOnly(simulation, EU, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void healthChecksSufficeIfDeclaredButRestartsStillFail(Strategy.Type type) {
+        for (Strategy.Analysis analysis : List.of(
+                Strategy.Analysis.DEFAULT.withRequireTraffic(false),
+                Strategy.Analysis.DEFAULT.withPassiveRegions(List.of(EU)))) {
+            RolloutPlan plan = withStrategy(plan(type), strategy -> strategy.withAnalysis(analysis));
+            RolloutSimulation good = withoutTraffic(plan);
+            RolloutSimulation crashing = withoutTraffic(plan);
+            crashing.setBehavior(2, ReleaseBehavior.HEALTHY.exitingAfter(40));
+            good.run(300);
+            crashing.run(300);
+
+            assertThat(good.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
+            assertThat(crashing.deployment().state()).isEqualTo(DeploymentState.FAILED);
+            assertThat(crashing.deployment().outcome().orElseThrow()).contains("restarted");
+        }
+    }
+
+    @Test
+    void approvalDoesNotWaiveEvidenceOfLaterSteps() {
+        RolloutSimulation simulation = withoutTraffic(blueGreenWithApproval(false));
+        simulation.run(30);
+        assertThat(simulation.rollout(EU).blocked().map(Rollout.Blocked::by)).hasValue(Rollout.Blocker.APPROVAL);
+        assertThat(simulation.deployment().stalledSince()).isEmpty();
+
+        simulation.applyAction(DeploymentAction.PROMOTE);
+        simulation.run(MAX_TICKS);
+
+        assertThat(simulation.rollout(EU).phase()).isEqualTo(Phase.BAKING);
+    }
+
+    private static RolloutPlan blueGreenWithApproval(boolean fallback) {
+        return withStrategy(
+                plan(Strategy.Type.BLUE_GREEN),
+                strategy -> strategy.withSteps(List.of(new Strategy.Step(0, Duration.ZERO, true), step(100, 0)))
+                        .withFallbackToNewRelease(fallback));
+    }
+
+    private static void failAll(RolloutSimulation simulation, RegionId region, long release) {
+        simulation.breakRelease(release);
+        simulation.replicasIn(region).stream()
+                .filter(replica -> replica.release() == release)
+                .forEach(replica -> simulation.fail(replica.node(), Replica.Condition.UNREADY));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 100"})
+    void unapprovedReleaseReplacesFailedOneOnlyIfDeclared(boolean fallback, int share) {
+        RolloutSimulation simulation = new RolloutSimulation(blueGreenWithApproval(fallback), List.of(EU));
+        simulation.run(30);
+        failAll(simulation, EU, 1);
+        simulation.run(30);
+
+        assertThat(simulation.share(EU, 2)).isEqualTo(share);
+        assertThat(simulation.rollout(EU).actualShare()).isEqualTo(share);
+
+        simulation.applyAction(DeploymentAction.ABORT);
+        simulation.run(MAX_TICKS);
+        assertThat(simulation.share(EU, 2)).isEqualTo(share);
+    }
+
+    @Test
+    void pausedReleaseIsStillAnalyzed() {
+        RolloutSimulation simulation = world(Strategy.Type.CANARY, OnFailure.HALT);
+        simulation.run(8);
+        simulation.applyAction(DeploymentAction.PAUSE);
+        simulation.run(100);
+        simulation.injectErrorResponses(2);
+        simulation.run(30);
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.ROLLING_BACK);
+        assertThat(simulation.share(EU, 1)).isEqualTo(100);
+    }
+
+    @Test
+    void failedCanaryLosesTrafficAlthoughOnePreviousInstanceIsDown() {
+        RolloutSimulation simulation = new RolloutSimulation(plan(Strategy.Type.CANARY), List.of(EU));
+        simulation.breakRelease(1);
+        simulation.fail(simulation.replicasIn(EU).getFirst().node(), Replica.Condition.UNREADY);
+        simulation.injectErrorResponses(2);
+        simulation.run(10);
+
+        assertThat(simulation.rollout(EU).phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(simulation.share(EU, 1)).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fixSupersedesFailedCanaryWithoutRestoringItsTraffic(Strategy.Type type) {
+        RolloutSimulation simulation = new RolloutSimulation(plan(Strategy.Type.CANARY), List.of(EU));
+        simulation.injectErrorResponses(2);
+        runUntil(simulation, EU, Phase.ROLLING_BACK);
+
+        assertThat(simulation.deployNextRelease(plan(type)).state()).isEqualTo(DeploymentState.FAILED);
+        simulation.runUntil(MAX_TICKS, deployment -> {
+            assertThat(simulation.share(EU, 2)).isZero();
+            return deployment.state().isFinal();
+        });
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertRunsOnly(simulation, EU, 3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fixSupersedesRunningDeploymentAtAnyTimeWhilePreviousReleaseIsDown(Strategy.Type type) {
+        for (int elapsed = 0; elapsed < 120; elapsed += 9) {
+            RolloutSimulation simulation = new RolloutSimulation(plan(type), List.of(EU));
+            simulation.run(elapsed);
+            failAll(simulation, EU, 1);
+            simulation.deployNextRelease(plan(type));
+            simulation.runUntil(MAX_TICKS, deployment -> deployment.state().isFinal());
+
+            assertThat(simulation.deployment().state())
+                    .as("after %d s: %s", elapsed, simulation.rollout(EU))
+                    .isEqualTo(DeploymentState.SUCCEEDED);
+            assertRunsOnly(simulation, EU, 3);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BAKING, SUPERSEDED", "AWAITING_SCALE_DOWN, SUCCEEDED"})
+    void supersededReleaseSucceedsOnlyIfItHasBaked(Phase phase, DeploymentState state) {
+        RolloutSimulation simulation = new RolloutSimulation(plan(Strategy.Type.BLUE_GREEN), List.of(EU));
+        runUntil(simulation, EU, phase);
+
+        assertThat(simulation.deployNextRelease(plan(Strategy.Type.ROLLING)).state())
+                .isEqualTo(state);
+        assertThat(simulation.rollout(EU).previousRelease()).hasValue(2L);
+    }
+
+    /** The region returns, and is turned on at once, before, during and after the deployment in the other region. */
+    @ParameterizedTest
+    @EnumSource
+    void regionThatWasOffNeverServesOutdatedRelease(Strategy.Type type) {
+        for (int outage : List.of(2, 25, 45, 70, 300)) {
+            RolloutSimulation simulation = new RolloutSimulation(
+                    plan(type, List.of(List.of(US), List.of(EU)), OnFailure.HALT), List.of(EU, US));
+            simulation.loseRegion(US);
+            simulation.run(outage);
+            assertThat(simulation.rollout(US).catchingUp()).isTrue();
+            assertThat(simulation.deployment().state().isFinal())
+                    .isEqualTo(simulation.rollout(EU).hasEnded());
+
+            simulation.recoverRegion(US);
+            simulation.setOff(US, false);
+            for (int i = 0; i < 200; i++) {
+                simulation.tick();
+                assertThat(simulation.share(US, 1)).isZero();
+            }
+
+            assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
+            assertThat(simulation.rollout(US).catchingUp()).isFalse();
+            assertRunsOnly(simulation, US, 2);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, SUCCEEDED, 2", "true, FAILED, 1"})
+    void regionLostDuringRolloutFollowsOtherRegion(boolean fails, DeploymentState outcome, long runs) {
+        for (Strategy.Type type : Strategy.Type.values()) {
+            RolloutSimulation simulation = world(type, OnFailure.HALT);
+            simulation.run(18);
+            simulation.loseRegion(US);
+            if (fails) {
+                simulation.injectErrorResponses(2);
+            }
+            simulation.run(300);
+            assertThat(simulation.deployment().state()).as("%s", type).isEqualTo(outcome);
+            assertThat(simulation.rollout(US).failure()).isEmpty();
+
+            simulation.recoverRegion(US);
+            simulation.run(30);
+            assertRunsOnly(simulation, US, runs);
+        }
+    }
+
+    @Test
+    void outdatedReleaseServesOnlyIfNoOtherRegionCan() {
+        RolloutSimulation simulation = world(Strategy.Type.CANARY, OnFailure.HALT);
+        simulation.setOff(US, true);
+        simulation.run(10);
+        assertThat(simulation.share(US, 1)).isZero();
+
+        simulation.loseRegion(EU);
+        simulation.setOff(US, false);
+        simulation.tick();
+        assertThat(simulation.share(US, 1)).isEqualTo(100);
+
+        simulation.run(300);
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertRunsOnly(simulation, US, 2);
+    }
+
+    @Test
+    void recordsUnchangedAnalysisLessAndLessOften() {
+        RolloutSimulation simulation = new RolloutSimulation(blueGreenWithApproval(false), List.of(EU));
+        Set<Deployment> versions = new HashSet<>();
+        simulation.runUntil(
+                3600,
+                deployment -> versions.add(deployment) && deployment.state().isFinal());
+
+        assertThat(versions).hasSizeBetween(10, 30);
     }
 
     /** The simulation checks the invariants on every tick. */
@@ -348,16 +574,20 @@ class DeploymentDeciderTest {
             injectRandomEvent(simulation, random);
             simulation.tick();
         }
+        List.of(EU, US).forEach(region -> simulation.setOff(region, false));
         simulation.applyAction(DeploymentAction.ABORT);
         simulation.run(MAX_TICKS);
+
         assertThat(simulation.deployment().state().isFinal()).isTrue();
         assertThat(List.of(EU, US))
                 .allSatisfy(region -> assertThat(simulation.replicasIn(region))
                         .hasSize(RolloutSimulation.NODES)
                         .allMatch(Replica::isReady)
                         .extracting(Replica::release)
-                        .containsOnly(
-                                simulation.rollout(region).servingRelease(2).orElseThrow()));
+                        .containsOnly(simulation
+                                .rollout(region)
+                                .servingRelease(simulation.deployment().number())
+                                .orElseThrow()));
     }
 
     private static <E extends Enum<E>> E any(Class<E> type, Random random) {
@@ -377,6 +607,13 @@ class DeploymentDeciderTest {
                     Replica hit = all.get(random.nextInt(all.size()));
                     simulation.fail(
                             hit.node(), random.nextBoolean() ? Replica.Condition.LOST : Replica.Condition.UNREADY);
+                }
+            }
+            case 8 -> simulation.setOff(random.nextBoolean() ? EU : US, random.nextInt(3) == 0);
+            case 9 -> simulation.replaceController();
+            case 10 -> {
+                if (random.nextInt(3) == 0) {
+                    simulation.deployNextRelease(simulation.deployment().plan());
                 }
             }
             default -> {}

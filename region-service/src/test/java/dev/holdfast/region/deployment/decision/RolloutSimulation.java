@@ -2,19 +2,27 @@ package dev.holdfast.region.deployment.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.secret.SecretUrl;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.traffic.LatencyHistogram;
+import dev.holdfast.region.deployment.ReleaseMetrics;
 import dev.holdfast.region.deployment.decision.Replica.Condition;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
-import java.time.Duration;
+import dev.holdfast.region.deployment.model.Strategy;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,46 +30,143 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Simulates regions in which instances start, serve, fail and stop, in one-second ticks. Checks the invariants on every
- * tick.
+ * Simulates regions in which instances start, serve, fail and stop, in one-second ticks. A gateway distributes random
+ * requests by weight, and its counters feed the production analysis. Checks the invariants on every tick.
  */
 final class RolloutSimulation {
 
     static final int NODES = 4;
 
-    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final ClusterId SHOP = new ClusterId("shop");
+    private static final int START_SECONDS = 3;
 
-    private final Set<Long> broken = new HashSet<>();
-    private final Set<Long> faulty = new HashSet<>();
-    /** These instances can recover after they have been replaced. */
-    private final Set<NodeId> everLost = new HashSet<>();
+    /** How long release 1 has been serving when the first deployment starts. */
+    private static final int HISTORY_SECONDS = 1800;
 
-    private final Map<RegionId, Map<NodeId, Replica>> replicas = new HashMap<>();
-    private final Map<NodeId, Integer> weights = new HashMap<>();
-    private final Map<NodeId, Integer> startsIn = new HashMap<>();
-    private final Map<RegionId, Integer> desired = new HashMap<>();
+    private final Random random;
+    private final double requestsPerSecond;
+    private final Map<Long, ReleaseBehavior> behaviors = new HashMap<>();
+    private final Map<NodeId, SimulatedInstance> instances = new TreeMap<>();
+    private final Map<RegionId, Integer> desired = new TreeMap<>();
+    private final Set<RegionId> off = new HashSet<>();
+    private final Set<RegionId> lost = new HashSet<>();
+    private ReleaseMetrics metrics = new ReleaseMetrics();
     private Deployment deployment;
     private Instant now = Instant.EPOCH;
     private int createdCount;
 
-    /** Starts a deployment of release 2 while every region serves release 1. */
+    /** An instance, with the counters that the gateway and its host report. */
+    private final class SimulatedInstance {
+
+        final Node node;
+        final long release;
+        final Instant createdAt = now;
+        final long[] latency = new long[LatencyHistogram.BUCKETS];
+        Condition condition = Condition.UNREADY;
+        int startsIn = START_SECONDS;
+        int age;
+        int weight;
+        int restarts;
+        long responses;
+        long errors;
+
+        /** It can recover after it has been replaced. */
+        boolean wasLost;
+
+        SimulatedInstance(RegionId region, long release) {
+            this.release = release;
+            this.node = new Node(
+                    new NodeId("shop-" + release + "-" + region + "-" + createdCount++),
+                    SHOP,
+                    region,
+                    new ZoneId("a"),
+                    new Endpoint("10.0.0.1", 8080),
+                    0,
+                    FailoverTraits.DEFAULT,
+                    Map.of(Node.RELEASE_LABEL, Long.toString(release)),
+                    AdminState.ENABLED,
+                    Optional.empty(),
+                    Revision.NONE);
+            instances.put(node.id(), this);
+        }
+
+        ReleaseBehavior behavior() {
+            return behaviors.getOrDefault(release, ReleaseBehavior.HEALTHY);
+        }
+
+        boolean isReady() {
+            return condition == Condition.READY;
+        }
+
+        int effectiveWeight() {
+            return isReady() ? weight : 0;
+        }
+
+        void tick() {
+            if (!isReady()) {
+                if (behavior().starts() && !lost.contains(node.region()) && --startsIn <= 0) {
+                    condition = Condition.READY;
+                }
+            } else if (++age >= behavior().lifetimeSeconds()) {
+                restarts++;
+                fail(Condition.UNREADY);
+            }
+        }
+
+        void fail(Condition next) {
+            condition = next;
+            age = 0;
+            wasLost |= next == Condition.LOST;
+            startsIn = next == Condition.LOST ? Integer.MAX_VALUE : START_SECONDS;
+        }
+
+        void serve() {
+            responses++;
+            if (random.nextDouble() < behavior().errorRate().applyAsDouble(age)) {
+                errors++;
+            } else {
+                latency[LatencyHistogram.bucketOf(behavior().responseNanos(age, random))]++;
+            }
+        }
+
+        Replica replica() {
+            return new Replica(node.id(), release, condition, weight > 0, createdAt);
+        }
+    }
+
+    /** Starts a deployment of release 2 while every region serves release 1 with 100 requests per second. */
     RolloutSimulation(RolloutPlan plan, List<RegionId> regions) {
+        this(plan, regions, ReleaseBehavior.HEALTHY, 100, 1);
+    }
+
+    /** @param requestsPerSecond the mean rate in each region that is on */
+    RolloutSimulation(
+            RolloutPlan plan, List<RegionId> regions, ReleaseBehavior first, double requestsPerSecond, long seed) {
+        this.random = new Random(new SplittableRandom(seed).nextLong());
+        this.requestsPerSecond = requestsPerSecond;
+        behaviors.put(1L, first);
         Map<RegionId, Rollout> rollouts = new HashMap<>();
         for (RegionId region : regions) {
             rollouts.put(region, Rollout.waiting(Optional.of(1L), now));
-            replicas.put(region, new HashMap<>());
             desired.put(region, NODES);
             for (int i = 0; i < NODES; i++) {
-                NodeId node = createInstance(region, 1);
-                ready(region, node);
-                weights.put(node, TrafficWeights.BASE_WEIGHT);
+                SimulatedInstance instance = new SimulatedInstance(region, 1);
+                instance.condition = Condition.READY;
+                instance.weight = TrafficWeights.BASE_WEIGHT;
+                instance.age = HISTORY_SECONDS;
             }
+            sendRequests(region, Math.min(10_000, requestsPerSecond * HISTORY_SECONDS));
         }
         deployment = new Deployment(
-                new ClusterId("shop"),
+                SHOP,
                 2,
                 new Release(
                         "2",
@@ -69,6 +174,7 @@ final class RolloutSimulation {
                         List.of("run"),
                         Map.of(),
                         Optional.empty()),
+                Map.of(),
                 plan,
                 DeploymentState.RUNNING,
                 rollouts,
@@ -79,34 +185,61 @@ final class RolloutSimulation {
                 Revision.NONE);
     }
 
+    /** Starts the deployment of the next release, and returns the one that it supersedes. */
+    Deployment deployNextRelease(RolloutPlan plan) {
+        Deployment before = deployment;
+        deployment = before.mapRollouts(rollout -> rollout.successor(before.number(), now))
+                .with()
+                .number(before.number() + 1)
+                .plan(plan)
+                .startedAt(now)
+                .build()
+                .transitionTo(DeploymentState.RUNNING, Optional.empty(), now);
+        return before.state().isFinal() ? before : before.supersede(deployment.id(), now);
+    }
+
     /** Sets the desired instance count of the region, which must be at most {@link #NODES}. */
     void setDesiredNodes(RegionId region, int nodes) {
         desired.put(region, nodes);
     }
 
-    private int desiredNodes(RegionId region) {
-        return Objects.requireNonNull(desired.get(region));
+    void setBehavior(long release, ReleaseBehavior behavior) {
+        behaviors.put(release, behavior);
     }
 
     /** Prevents instances of the release from becoming ready. */
     void breakRelease(long release) {
-        broken.add(release);
+        setBehavior(release, ReleaseBehavior.HEALTHY.neverStarting());
     }
 
     /** Makes half of the responses of the release errors, while its health checks still pass. */
     void injectErrorResponses(long release) {
-        faulty.add(release);
+        setBehavior(release, ReleaseBehavior.HEALTHY.withErrorRate(_ -> 0.5));
     }
 
-    private Map<Long, ReleaseStats> releaseStats(RegionId region) {
-        Map<Long, ReleaseStats> stats = new HashMap<>();
-        for (long release : List.of(1L, 2L)) {
-            long requests = 10 * share(region, release);
-            stats.put(
-                    release,
-                    new ReleaseStats(requests, faulty.contains(release) ? requests / 2 : 0, Duration.ofMillis(5)));
+    void setOff(RegionId region, boolean isOff) {
+        off.remove(region);
+        if (isOff) {
+            off.add(region);
         }
-        return stats;
+    }
+
+    /** Ends all processes of the region, and turns it off. */
+    void loseRegion(RegionId region) {
+        lost.add(region);
+        off.add(region);
+        instancesIn(region).forEach(instance -> instance.fail(Condition.UNREADY));
+    }
+
+    /** Lets the hosts of the region restart its processes. The region stays off. */
+    void recoverRegion(RegionId region) {
+        lost.remove(region);
+        instancesIn(region).forEach(instance -> instance.restarts++);
+    }
+
+    /** Discards the in-memory state, as when another replica takes over. */
+    void replaceController() {
+        metrics = new ReleaseMetrics();
     }
 
     /** Applies the action if the current state allows it. */
@@ -127,42 +260,39 @@ final class RolloutSimulation {
     }
 
     long ready(RegionId region, long release) {
-        return replicasIn(region).stream()
-                .filter(replica -> replica.release() == release && replica.isReady())
+        return instancesIn(region).stream()
+                .filter(instance -> instance.release == release && instance.isReady())
                 .count();
     }
 
     List<Replica> replicasIn(RegionId region) {
-        return List.copyOf(Objects.requireNonNull(replicas.get(region)).values());
+        return instancesIn(region).stream().map(SimulatedInstance::replica).toList();
+    }
+
+    private List<SimulatedInstance> instancesIn(RegionId region) {
+        return instances.values().stream()
+                .filter(instance -> instance.node.region().equals(region))
+                .toList();
     }
 
     /** Returns the percentage of the traffic of the region that ready instances of the release receive. */
     long share(RegionId region, long release) {
-        long all = weight(replicasIn(region));
+        long all = weight(instancesIn(region));
         return all == 0
                 ? 0
-                : 100
-                        * weight(replicasIn(region).stream()
-                                .filter(replica -> replica.release() == release)
+                : 100L
+                        * weight(instancesIn(region).stream()
+                                .filter(instance -> instance.release == release)
                                 .toList())
                         / all;
     }
 
-    private long weight(List<Replica> some) {
-        return some.stream()
-                .filter(Replica::isReady)
-                .mapToLong(replica -> weights.getOrDefault(replica.node(), 0))
-                .sum();
+    private static int weight(List<SimulatedInstance> some) {
+        return some.stream().mapToInt(SimulatedInstance::effectiveWeight).sum();
     }
 
     void fail(NodeId node, Condition condition) {
-        if (condition == Condition.LOST) {
-            everLost.add(node);
-        }
-        replicas.values()
-                .forEach(regional -> regional.computeIfPresent(
-                        node, (_, known) -> new Replica(node, known.release(), condition, known.since())));
-        startsIn.put(node, condition == Condition.LOST ? Integer.MAX_VALUE : 3);
+        Objects.requireNonNull(instances.get(node)).fail(condition);
     }
 
     void run(int ticks) {
@@ -171,83 +301,111 @@ final class RolloutSimulation {
         }
     }
 
+    /** Runs until the condition holds, but for at most this many ticks. Returns whether it holds. */
+    boolean runUntil(int maxTicks, Predicate<Deployment> condition) {
+        for (int i = 0; i < maxTicks && !condition.test(deployment); i++) {
+            tick();
+        }
+        return condition.test(deployment);
+    }
+
     void tick() {
-        now = now.plus(TICK);
-        replicas.forEach((region, regional) -> List.copyOf(regional.values()).stream()
-                .filter(replica -> !replica.isReady() && !broken.contains(replica.release()))
-                .filter(replica -> startsIn.merge(replica.node(), -1, Integer::sum) <= 0)
-                .forEach(replica -> ready(region, replica.node())));
+        now = now.plusSeconds(1);
+        instances.values().forEach(SimulatedInstance::tick);
+        desired.keySet().stream()
+                .filter(region -> !off.contains(region))
+                .forEach(region -> sendRequests(region, requestsPerSecond));
+        Map<RegionId, ReleaseEvidence> evidence = observe();
         Map<RegionId, DeploymentSnapshot.RegionState> regions = new HashMap<>();
-        replicas.forEach((region, regional) -> regions.put(
+        desired.forEach((region, nodes) -> regions.put(
                 region,
                 new DeploymentSnapshot.RegionState(
-                        desiredNodes(region), List.copyOf(regional.values()), releaseStats(region))));
+                        nodes,
+                        replicasIn(region),
+                        off.contains(region),
+                        evidence.getOrDefault(region, ReleaseEvidence.NONE))));
         DeploymentDecider.Decision decision =
                 DeploymentDecider.decide(new DeploymentSnapshot(now, deployment, regions));
         deployment = decision.next();
-        checkRemovals(decision.remove());
-        replicas.values().forEach(regional -> decision.remove().forEach(regional::remove));
-        weights.putAll(decision.weights());
-        checkTraffic();
-        decision.create()
-                .forEach((region, counts) -> counts.forEach((release, count) -> {
-                    for (int i = 0; i < count; i++) {
-                        createInstance(region, release);
-                    }
-                }));
-        checkInstanceCounts();
+        decision.weights().forEach((node, weight) -> Objects.requireNonNull(instances.get(node)).weight = weight);
+        desired.forEach((region, nodes) -> checkRemovals(region, nodes, decision.remove()));
+        decision.remove().forEach(instances::remove);
+        new TreeMap<>(decision.create())
+                .forEach((region, counts) -> new TreeMap<>(counts)
+                        .forEach((release, count) ->
+                                IntStream.range(0, count).forEach(_ -> new SimulatedInstance(region, release))));
+        desired.keySet().forEach(this::checkInvariants);
     }
 
-    private void checkRemovals(List<NodeId> removed) {
-        int unavailable = deployment.plan().strategy().maxUnavailable();
-        replicas.forEach((region, regional) -> {
-            int minReady = Math.min(desiredNodes(region), Math.max(1, desiredNodes(region) - unavailable));
-            List<Replica> readyRemoved = removed.stream()
-                    .flatMap(node -> Optional.ofNullable(regional.get(node)).stream())
-                    .filter(Replica::isReady)
-                    .toList();
-            long left = regional.values().stream().filter(Replica::isReady).count() - readyRemoved.size();
-            if (!readyRemoved.isEmpty()) {
-                assertThat(left)
-                        .as("ready instances in %s after removing %s", region, readyRemoved)
-                        .isGreaterThanOrEqualTo(minReady);
+    private void sendRequests(RegionId region, double mean) {
+        List<SimulatedInstance> targets = instancesIn(region);
+        int all = weight(targets);
+        int count = all == 0 ? 0 : (int) (mean + random.nextDouble());
+        for (int i = 0; i < count; i++) {
+            int remaining = random.nextInt(all);
+            int index = 0;
+            while ((remaining -= targets.get(index).effectiveWeight()) >= 0) {
+                index++;
+            }
+            targets.get(index).serve();
+        }
+    }
+
+    private Map<RegionId, ReleaseEvidence> observe() {
+        if (deployment.state().isFinal()) {
+            return Map.of();
+        }
+        Map<NodeId, NodeTrafficView> traffic = new HashMap<>();
+        Map<NodeId, Integer> restarts = new HashMap<>();
+        instances.forEach((id, instance) -> {
+            traffic.put(
+                    id,
+                    new NodeTrafficView(
+                            id,
+                            true,
+                            0,
+                            instance.responses,
+                            instance.errors,
+                            LatencyHistogram.of(bucket -> instance.latency[bucket])));
+            if (!lost.contains(instance.node.region())) {
+                restarts.put(id, instance.restarts);
             }
         });
+        List<Node> nodes =
+                instances.values().stream().map(instance -> instance.node).toList();
+        return metrics.observe(now, deployment, nodes, Map.of("gateway", traffic), restarts);
     }
 
-    /** If any instance is ready, at least one ready instance must have a positive weight. */
-    private void checkTraffic() {
-        replicas.forEach((region, regional) -> {
-            if (regional.values().stream().anyMatch(Replica::isReady)) {
-                assertThat(weight(List.copyOf(regional.values())))
-                        .as("total weight of ready instances in %s, %s", region, regional.values())
-                        .isPositive();
-            }
-        });
+    private void checkRemovals(RegionId region, int nodes, List<NodeId> removed) {
+        List<SimulatedInstance> serving = instancesIn(region).stream()
+                .filter(instance -> instance.effectiveWeight() > 0)
+                .toList();
+        long left = serving.stream()
+                .filter(instance -> !removed.contains(instance.node.id()))
+                .count();
+        if (left < serving.size()) {
+            assertThat(left)
+                    .as("serving instances in %s after removing %s", region, removed)
+                    .isGreaterThanOrEqualTo(Math.min(
+                            nodes,
+                            Math.max(1, nodes - deployment.plan().strategy().maxUnavailable())));
+        }
     }
 
-    private void checkInstanceCounts() {
-        boolean rolling = deployment.plan().strategy().steps().isEmpty();
-        int maxTotal =
-                (rolling ? NODES : 2 * NODES) + deployment.plan().strategy().maxSurge();
-        replicas.forEach((region, regional) -> assertThat(regional.values().stream()
-                        .filter(replica -> !everLost.contains(replica.node()))
-                        .count())
-                .as("instances in %s", region)
-                .isLessThanOrEqualTo(maxTotal));
-    }
-
-    private NodeId createInstance(RegionId region, long release) {
-        NodeId node = new NodeId("shop-" + release + "-" + region + "-" + createdCount++);
-        Objects.requireNonNull(replicas.get(region)).put(node, new Replica(node, release, Condition.UNREADY, now));
-        startsIn.put(node, 3);
-        weights.put(node, 0);
-        return node;
-    }
-
-    private void ready(RegionId region, NodeId node) {
-        Objects.requireNonNull(replicas.get(region))
-                .computeIfPresent(
-                        node, (_, known) -> new Replica(node, known.release(), Condition.READY, known.since()));
+    private void checkInvariants(RegionId region) {
+        Rollout rollout = rollout(region);
+        long known = rollout.servingRelease(deployment.number()).orElseThrow();
+        if (!rollout.catchingUp() && ready(region, known) > 0 && weight(instancesIn(region)) == 0) {
+            throw new AssertionError("no ready instance has a weight in " + region + ": " + replicasIn(region));
+        }
+        Strategy strategy = deployment.plan().strategy();
+        long count = instancesIn(region).stream()
+                .filter(instance -> !instance.wasLost)
+                .filter(instance -> instance.release == deployment.number()
+                        || rollout.previousRelease().equals(Optional.of(instance.release)))
+                .count();
+        if (count > (strategy.steps().isEmpty() ? NODES : 2 * NODES) + strategy.maxSurge()) {
+            throw new AssertionError("too many instances in " + region + ": " + replicasIn(region));
+        }
     }
 }

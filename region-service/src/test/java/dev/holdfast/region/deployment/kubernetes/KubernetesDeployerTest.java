@@ -11,6 +11,7 @@ import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.region.deployment.decision.ObservedPods;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Container;
+import dev.holdfast.region.deployment.model.InstanceSettings;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Resources;
@@ -170,6 +171,7 @@ class KubernetesDeployerTest {
         Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
         return new DesiredPods.Spec(
                 new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container)),
+                new InstanceSettings(Map.of(), Resources.NONE),
                 new ApplicationSpec(
                         Map.of(EU, new ApplicationSpec.RegionSettings(3, Map.of(), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,

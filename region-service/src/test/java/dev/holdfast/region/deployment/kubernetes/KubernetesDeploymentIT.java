@@ -96,7 +96,9 @@ class KubernetesDeploymentIT extends ApiTest {
     private void deploy(String release) {
         expectSuccess(call(HttpMethod.POST, "/api/v1/deployments")
                 .contentType(MediaType.APPLICATION_JSON)
-                .content("{\"application\": \"shop\", \"release\": " + release + "}"));
+                .content("""
+                        {"application": "shop", "release": %s, "rollout": {"bakeTime": "0s",
+                         "strategy": {"minReadyTime": "0s", "analysis": {"requireTraffic": false}}}}""".formatted(release)));
     }
 
     private static String image(String version) {

@@ -121,7 +121,9 @@ final class RegionWorld {
         Map<RegionId, Rollout> rollouts = new HashMap<>();
         regions.keySet()
                 .forEach(region -> rollouts.put(
-                        region, Rollout.waiting(number == 1 ? Optional.empty() : currentRelease(region), now)));
+                        region,
+                        Rollout.waiting(number == 1 ? Optional.empty() : currentRelease(region), now)
+                                .withCatchingUp(number > 1 && isCatchingUp(deployment, region))));
         return new Deployment(
                 SHOP,
                 number,
@@ -131,8 +133,17 @@ final class RegionWorld {
                         List.of("run"),
                         Map.of(),
                         Optional.empty()),
+                Map.of(),
                 new RolloutPlan(
-                        new Strategy(type, 1, 0, steps, Duration.ofSeconds(20), Strategy.Analysis.DEFAULT),
+                        new Strategy(
+                                type,
+                                1,
+                                0,
+                                Duration.ofSeconds(2),
+                                steps,
+                                Duration.ofSeconds(20),
+                                false,
+                                Strategy.Analysis.DEFAULT.withRequireTraffic(false)),
                         List.of(),
                         Duration.ofSeconds(5),
                         Duration.ofSeconds(60),
@@ -340,7 +351,12 @@ final class RegionWorld {
     private void deploy() {
         Map<RegionId, DeploymentSnapshot.RegionState> observed = new HashMap<>();
         regions.forEach((id, region) -> observed.put(
-                id, new DeploymentSnapshot.RegionState(region.nodes, List.copyOf(region.replicas.values()), Map.of())));
+                id,
+                new DeploymentSnapshot.RegionState(
+                        region.nodes,
+                        List.copyOf(region.replicas.values()),
+                        control(id).state() == ControlState.OFF,
+                        region.evidence())));
         DeploymentDecider.Decision decision =
                 DeploymentDecider.decide(new DeploymentSnapshot(now, deployment, observed));
         Set<RegionId> done = regions.keySet().stream()
@@ -348,18 +364,22 @@ final class RegionWorld {
                 .collect(Collectors.toSet());
         deployment = decision.next();
         regions.values().forEach(region -> {
+            region.setWeights(decision.weights());
             int before = region.readyCount();
             boolean removesReady = decision.remove().stream()
                     .map(region.replicas::get)
                     .filter(Objects::nonNull)
-                    .anyMatch(Replica::isReady);
+                    .anyMatch(replica -> replica.isReady() && replica.hasWeight());
             decision.remove().forEach(region.replicas::remove);
             require(
                     !removesReady || region.readyCount() >= region.nodes,
                     "only %d of %d instances are ready in %s (previously %d)"
                             .formatted(region.readyCount(), region.nodes, region.id, before));
             require(
-                    region.readyCount() > 0 || region.nodes == 0 || !done.contains(region.id),
+                    region.readyCount() > 0
+                            || region.nodes == 0
+                            || !done.contains(region.id)
+                            || isCatchingUp(deployment, region.id),
                     "the rollout completed without a ready instance in " + region.id);
             if (region.readyCount() > 0 && hasAllTraffic(region.id)) {
                 servedReleases.add(deployment.number());
@@ -376,6 +396,12 @@ final class RegionWorld {
     private boolean hasAllTraffic(RegionId region) {
         return Optional.ofNullable(deployment.regions().get(region))
                 .filter(Rollout::hasAllTraffic)
+                .isPresent();
+    }
+
+    private static boolean isCatchingUp(Deployment deployment, RegionId region) {
+        return Optional.ofNullable(deployment.regions().get(region))
+                .filter(Rollout::catchingUp)
                 .isPresent();
     }
 

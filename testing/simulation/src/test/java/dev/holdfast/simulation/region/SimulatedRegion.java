@@ -2,6 +2,7 @@ package dev.holdfast.simulation.region;
 
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.deployment.decision.ReleaseEvidence;
 import dev.holdfast.region.deployment.decision.Replica;
 import dev.holdfast.region.deployment.decision.ScalingDecider;
 import dev.holdfast.region.deployment.decision.ScalingInputs;
@@ -55,13 +56,26 @@ final class SimulatedRegion {
     }
 
     void setCondition(Replica replica, Replica.Condition condition) {
-        replicas.put(replica.node(), new Replica(replica.node(), replica.release(), condition, replica.since()));
+        replicas.put(
+                replica.node(),
+                new Replica(replica.node(), replica.release(), condition, replica.hasWeight(), replica.since()));
         readyIn.put(replica.node(), START_SECONDS);
     }
 
     void createInstance(NodeId node, long release, Instant now) {
-        replicas.put(node, new Replica(node, release, Replica.Condition.UNREADY, now));
+        replicas.put(node, new Replica(node, release, Replica.Condition.UNREADY, false, now));
         readyIn.put(node, START_SECONDS);
+    }
+
+    void setWeights(Map<NodeId, Integer> weights) {
+        replicas.replaceAll((node, replica) -> new Replica(
+                node, replica.release(), replica.condition(), weights.getOrDefault(node, 0) > 0, replica.since()));
+    }
+
+    /** Reports no requests, and no restarts of any instance. */
+    ReleaseEvidence evidence() {
+        ReleaseEvidence none = ReleaseEvidence.NONE;
+        return new ReleaseEvidence(none.current(), none.previous(), none.history(), true, replicas.keySet());
     }
 
     void fail() {

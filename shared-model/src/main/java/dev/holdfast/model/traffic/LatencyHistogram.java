@@ -1,4 +1,4 @@
-package dev.holdfast.api.gateway;
+package dev.holdfast.model.traffic;
 
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +33,12 @@ public record LatencyHistogram(List<Long> counts) {
 
     /** Returns the histogram that has {@code countInBucket.applyAsLong(i)} responses in bucket {@code i}. */
     public static LatencyHistogram of(IntToLongFunction countInBucket) {
+        return of(BUCKETS, countInBucket);
+    }
+
+    private static LatencyHistogram of(int buckets, IntToLongFunction countInBucket) {
         return new LatencyHistogram(
-                IntStream.range(0, BUCKETS).mapToLong(countInBucket).boxed().toList());
+                IntStream.range(0, buckets).mapToLong(countInBucket).boxed().toList());
     }
 
     /** Returns the index of the bucket for a response time in nanoseconds. */
@@ -72,12 +76,12 @@ public record LatencyHistogram(List<Long> counts) {
     }
 
     public LatencyHistogram plus(LatencyHistogram other) {
-        return of(bucket -> countIn(bucket) + other.countIn(bucket));
+        return of(Math.max(counts.size(), other.counts.size()), bucket -> countIn(bucket) + other.countIn(bucket));
     }
 
     /** Returns the responses since {@code earlier}. No bucket becomes negative. */
     public LatencyHistogram minus(LatencyHistogram earlier) {
-        return of(bucket -> Math.max(0, countIn(bucket) - earlier.countIn(bucket)));
+        return of(counts.size(), bucket -> Math.max(0, countIn(bucket) - earlier.countIn(bucket)));
     }
 
     private long countIn(int bucket) {

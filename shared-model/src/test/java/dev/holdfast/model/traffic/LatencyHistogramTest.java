@@ -1,4 +1,4 @@
-package dev.holdfast.api.gateway;
+package dev.holdfast.model.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
