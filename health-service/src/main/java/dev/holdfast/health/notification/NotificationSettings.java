@@ -71,6 +71,7 @@ public record NotificationSettings(
                 "OBSERVER_LOST",
                 "OBSERVER_BECAME_ISOLATED",
                 "REGION_FAILED",
+                "CLUSTER_FAILED_IN_REGION",
                 "REGION_FAILOVER_SKIPPED"
             })
             Set<

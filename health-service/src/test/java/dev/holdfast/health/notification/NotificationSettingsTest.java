@@ -53,6 +53,7 @@ class NotificationSettingsTest {
                                     "NODE_BECAME_UNHEALTHY",
                                     "NODE_HEALTH_BECAME_UNKNOWN",
                                     "REGION_FAILED",
+                                    "CLUSTER_FAILED_IN_REGION",
                                     "REGION_FAILOVER_SKIPPED",
                                     "OBSERVER_LOST",
                                     "OBSERVER_BECAME_ISOLATED");

@@ -8,6 +8,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.reconciler.Controller;
@@ -18,6 +19,7 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.evacuation.RegionMonitor.Observation;
+import dev.holdfast.region.evacuation.decision.ClusterFailoverDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationSnapshot;
 import dev.holdfast.region.evacuation.decision.ImpactEstimator;
@@ -44,14 +46,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes failed regions out of service and drives evacuations, on one replica at a time. All durable state is in the
- * store, and each step is one transaction. Only regions that have failed or are being evacuated are keys, so no lease
- * is held while all regions are healthy.
+ * store, and each step is one transaction. Only regions that have failed, entirely or for one cluster, or are being
+ * evacuated are keys, so no lease is held while all regions are healthy.
  */
 final class EvacuationReconciler implements Reconciler<RegionId> {
 
     private static final Logger log = LoggerFactory.getLogger(EvacuationReconciler.class);
 
-    static final String ACTOR = "region-service";
+    static final String ACTOR = ControlSetting.AUTOMATIC_ACTOR;
 
     /** Matches the window over which rates are measured; most failures are detected sooner. */
     private static final Duration LOAD_SAMPLE_INTERVAL = Duration.ofSeconds(10);
@@ -66,6 +68,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
     private final RegionMonitor monitor;
     private final SwitchoverRequester switchovers;
     private final EvacuationSettings settings;
+    private final ClusterFailover clusterFailover;
     private final Map<RegionId, Instant> failingSince = new ConcurrentHashMap<>();
     private final Map<RegionId, String> skipReasons = new ConcurrentHashMap<>();
     private final Map<RegionId, LoadHistory> loadHistory = new ConcurrentHashMap<>();
@@ -97,6 +100,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         this.monitor = monitor;
         this.switchovers = switchovers;
         this.settings = settings;
+        this.clusterFailover = new ClusterFailover(monitor, settings);
         this.controller =
                 runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval()), this);
     }
@@ -109,7 +113,10 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
     @Override
     public Set<RegionId> keys() {
         RegionMonitor.Sample sample = monitor.sample();
-        if (isStable(sample.health()) && stableRevision.equals(Optional.of(sample.revision())) && !isObservationDue()) {
+        if (isStable(sample.health())
+                && sample.failingClusters().isEmpty()
+                && stableRevision.equals(Optional.of(sample.revision()))
+                && !isObservationDue()) {
             recordLoads(sample.health(), sample.loads());
             return Set.of();
         }
@@ -117,12 +124,16 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         observedAtNanos = nanoClock.getAsLong();
         Observation observed = monitor.observe();
         recordLoads(observed.health(), observed.loads());
-        if (isStable(observed.health()) && observed.evacuations().isEmpty()) {
+        Set<RegionId> withClusterFailure = observed.pendingClusterControls().stream()
+                .map(RoutingControlId::region)
+                .collect(Collectors.toSet());
+        if (isStable(observed.health()) && observed.evacuations().isEmpty() && withClusterFailure.isEmpty()) {
             stableRevision = Optional.of(sample.revision());
         }
         return observed.health().keySet().stream()
                 .filter(region -> !observed.health(region).isHealthy()
-                        || observed.evacuations().containsKey(region))
+                        || observed.evacuations().containsKey(region)
+                        || withClusterFailure.contains(region))
                 .collect(Collectors.toSet());
     }
 
@@ -166,6 +177,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         } else {
             health.failure().ifPresent(failure -> handleFailure(region, failure, observed, context));
         }
+        clusterFailover.reconcile(region, observed, context);
         return settings.interval();
     }
 
@@ -174,12 +186,16 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         failingSince.remove(region);
         skipReasons.remove(region);
         switchovers.clearAttempts(region);
+        clusterFailover.release(region);
     }
 
     private void handleFailure(RegionId region, Failure failure, Observation observed, ReconcileContext context) {
         Instant since = failure.since().orElseGet(() -> failingSince.computeIfAbsent(region, _ -> observed.now()));
         boolean isOff = observed.controlSetting(region).state() == ControlState.OFF;
         if (isOff || observed.now().isBefore(since.plus(settings.failedAfter()))) {
+            return;
+        }
+        if (failure.since().isEmpty() && awaitsReleaseAnalysis(region, since, observed)) {
             return;
         }
         Optional<String> blocker = reasonToSkipFailover(region, since, observed);
@@ -207,6 +223,17 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 () -> log.warn("took region {} out of service: {}", region, failure.reason()));
     }
 
+    /** Returns whether the errors in the region can be those of new releases that are about to be rolled back. */
+    private boolean awaitsReleaseAnalysis(RegionId region, Instant since, Observation observed) {
+        List<ClusterId> failing = observed.failingClusters().stream()
+                .filter(id -> id.region().equals(region))
+                .flatMap(id -> id.cluster().stream())
+                .toList();
+        return observed.now().isBefore(since.plus(ClusterFailoverDecider.DEPLOYMENT_GRACE_PERIOD))
+                && !failing.isEmpty()
+                && failing.stream().allMatch(monitor::isDeploying);
+    }
+
     /** Returns why a failed region must stay in service, or empty if it can be taken out. */
     private Optional<String> reasonToSkipFailover(RegionId region, Instant since, Observation observed) {
         if (!settings.automatic()) {
@@ -215,7 +242,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         if (!observed.hasOtherHealthyRegion(region)) {
             return Optional.of("no other region is on and healthy");
         }
-        return Optional.ofNullable(observed.controls().get(region))
+        return observed.control(region)
                 .filter(control -> control.toggledAt().isAfter(since))
                 .map(control -> control.changedBy() + " turned its routing control on after the failure");
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.region.evacuation;
 
+import dev.holdfast.region.evacuation.decision.ClusterFailoverDecider;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
 import dev.holdfast.region.evacuation.model.EvacuationPlan;
 import java.time.Duration;
@@ -11,8 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings for region failure detection and automatic evacuation.
  *
  * @param interval how often regions and evacuations are reconciled
- * @param automatic whether a failed region is taken out of service automatically
- * @param downPercent percentage of down nodes (at least two nodes) at which a region counts as failed
+ * @param automatic whether a failed region is taken out of service automatically, entirely or for one cluster
+ * @param downPercent percentage of down nodes (at least two nodes), and of failing clusters, at which a region counts
+ *     as failed
  * @param errorPercent error rate over 10 s at which a region counts as failed, provided that the rate of the other
  *     regions is less than half of it
  * @param failedAfter how long the failure must persist
@@ -46,6 +48,10 @@ public record EvacuationSettings(
 
     RegionHealth.Thresholds toThresholds() {
         return new RegionHealth.Thresholds(downPercent, errorPercent);
+    }
+
+    ClusterFailoverDecider.Settings toClusterFailoverSettings() {
+        return new ClusterFailoverDecider.Settings(toThresholds(), failedAfter, stabilizationWindow, hold);
     }
 
     /** Returns the plan that governs the failback of a failed region. */

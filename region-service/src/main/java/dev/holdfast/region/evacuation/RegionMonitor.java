@@ -5,10 +5,12 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.evacuation.decision.ClusterFailoverDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationReadiness;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
 import dev.holdfast.region.evacuation.decision.RegionResponseRates;
@@ -22,9 +24,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the health, routing controls, evacuations and load of all regions. */
 final class RegionMonitor {
@@ -46,18 +51,38 @@ final class RegionMonitor {
         this.thresholds = thresholds;
     }
 
-    /** The state of all regions at one time on the store clock. Includes only active evacuations. */
+    /**
+     * The state of all regions at one time on the store clock. Includes only active evacuations.
+     *
+     * @param failingClusters the controls of the clusters that fail in a region, and could be served by another
+     */
     record Observation(
             Instant now,
             ClusterState state,
             Map<RegionId, RegionHealth> health,
-            Map<RegionId, RoutingControl> controls,
+            Set<RoutingControlId> failingClusters,
+            List<RoutingControl> controls,
             Map<RegionId, Evacuation> evacuations,
-
+            TrafficRates traffic,
             RegionLoads loads) {
 
+        Optional<RoutingControl> control(RegionId region) {
+            RoutingControlId id = RoutingControlId.of(region);
+            return controls.stream().filter(control -> control.id().equals(id)).findFirst();
+        }
+
+        /** Returns the controls of clusters that may have to be turned off, or were turned off automatically. */
+        Set<RoutingControlId> pendingClusterControls() {
+            return Stream.concat(
+                            failingClusters.stream(),
+                            controls.stream()
+                                    .filter(ControlSetting::isClusterFailover)
+                                    .map(RoutingControl::id))
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
+
         ControlSetting controlSetting(RegionId region) {
-            return ControlSetting.of(Optional.ofNullable(controls.get(region)));
+            return ControlSetting.of(control(region));
         }
 
         RegionHealth health(RegionId region) {
@@ -87,6 +112,7 @@ final class RegionMonitor {
         return new Sample(
                 current.revision(),
                 health(new RegionHealth.Evidence(current, List.of(), List.of(), rates)),
+                failingClusters(current, rates),
                 RegionLoads.of(current, rates));
     }
 
@@ -95,13 +121,24 @@ final class RegionMonitor {
      *
      * @param health counts only verdicts as down nodes, and reports only failures that the error rate shows
      */
-    record Sample(Revision revision, Map<RegionId, RegionHealth> health, RegionLoads loads) {}
+    record Sample(
+            Revision revision,
+            Map<RegionId, RegionHealth> health,
+            Set<RoutingControlId> failingClusters,
+            RegionLoads loads) {}
 
     /** Returns the applications whose instances are not yet ready where the evacuation moves traffic next. */
     List<ClusterId> unreadyApplications(Evacuation evacuation, ClusterState current) {
         return evacuation.movesTraffic()
                 ? store.read(view -> EvacuationReadiness.unreadyApplications(evacuation, current, view))
                 : List.of();
+    }
+
+    /** Returns whether the cluster is an application with an unfinished deployment. */
+    boolean isDeploying(ClusterId cluster) {
+        return store.read(view -> view.resources(RegionResources.DEPLOYMENT).stream()
+                .anyMatch(deployment -> deployment.application().equals(cluster)
+                        && !deployment.state().isFinal()));
     }
 
     Observation observe() {
@@ -113,14 +150,19 @@ final class RegionMonitor {
         TrafficRates now = traffic.trafficRates();
         Map<RegionId, RegionHealth> health =
                 health(new RegionHealth.Evidence(current, view.observers(), view.opinionsOnSuspectNodes(), now));
-        Map<RegionId, RoutingControl> controls = view.routingControls().stream()
-                .filter(control -> control.id().cluster().isEmpty())
-                .collect(Collectors.toMap(control -> control.id().region(), Function.identity()));
         Map<RegionId, Evacuation> evacuations = RegionResources.evacuations(view).stream()
                 .filter(evacuation -> !evacuation.hasEnded())
                 .collect(Collectors.toMap(Evacuation::region, Function.identity()));
 
-        return new Observation(view.now(), current, health, controls, evacuations, RegionLoads.of(current, now));
+        return new Observation(
+                view.now(),
+                current,
+                health,
+                failingClusters(current, now),
+                view.routingControls(),
+                evacuations,
+                now,
+                RegionLoads.of(current, now));
     }
 
     private Map<RegionId, RegionHealth> health(RegionHealth.Evidence evidence) {
@@ -128,5 +170,16 @@ final class RegionMonitor {
                 .map(Region::id)
                 .collect(
                         Collectors.toMap(Function.identity(), region -> RegionHealth.of(region, evidence, thresholds)));
+    }
+
+    private Set<RoutingControlId> failingClusters(ClusterState current, TrafficRates rates) {
+        return current.regions().stream()
+                .map(Region::id)
+                .flatMap(region -> current.clusters().values().stream()
+                        .filter(cluster -> ClusterFailoverDecider.failure(region, cluster, rates, thresholds)
+                                .isPresent())
+                        .map(cluster ->
+                                RoutingControlId.of(region, cluster.cluster().id())))
+                .collect(Collectors.toSet());
     }
 }

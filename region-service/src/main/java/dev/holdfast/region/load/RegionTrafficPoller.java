@@ -124,17 +124,13 @@ public final class RegionTrafficPoller {
     public TrafficRates trafficRates() {
         long now = nanoClock.getAsLong();
         Map<ClusterId, Map<RegionId, ResponseRate>> byRegional = new HashMap<>();
-        Map<RegionId, ResponseRate> byGlobal = new HashMap<>();
-        samples.values()
-                .forEach(gateway -> gateway.rates(now).forEach((key, rate) -> {
-                    if (gateway.isGlobal()) {
-                        byGlobal.merge(key.region(), rate, ResponseRate::plus);
-                    } else {
-                        byRegional
-                                .computeIfAbsent(key.cluster(), _ -> new HashMap<>())
-                                .merge(key.region(), rate, ResponseRate::plus);
-                    }
-                }));
+        Map<ClusterId, Map<RegionId, ResponseRate>> byGlobal = new HashMap<>();
+        for (TrafficSamples gateway : samples.values()) {
+            Map<ClusterId, Map<RegionId, ResponseRate>> sums = gateway.isGlobal() ? byGlobal : byRegional;
+            gateway.rates(now)
+                    .forEach((key, rate) -> sums.computeIfAbsent(key.cluster(), _ -> new HashMap<>())
+                            .merge(key.region(), rate, ResponseRate::plus));
+        }
         return new TrafficRates(byRegional, byGlobal, coverage(now));
     }
 

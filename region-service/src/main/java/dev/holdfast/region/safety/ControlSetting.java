@@ -13,6 +13,16 @@ public record ControlSetting(ControlState state, int share) {
 
     public static final ControlSetting OFF = new ControlSetting(ControlState.OFF, RoutingControl.FULL_SHARE);
 
+    /** The actor that is recorded when a region failover or an evacuation changes a control. */
+    public static final String AUTOMATIC_ACTOR = "region-service";
+
+    /** Returns whether the control of a cluster was turned off automatically, and is therefore turned on again. */
+    public static boolean isClusterFailover(RoutingControl control) {
+        return control.id().cluster().isPresent()
+                && control.state() == ControlState.OFF
+                && control.changedBy().equals(AUTOMATIC_ACTOR);
+    }
+
     public static ControlSetting on(int share) {
         return new ControlSetting(ControlState.ON, share);
     }

@@ -206,7 +206,12 @@ public final class RoutingControlService {
         }
         blocking.throwIfAny();
         Map<RoutingControlId, DesiredControl> pending = new LinkedHashMap<>(desired);
-        pending.keySet().retainAll(changed.keySet());
+        // Recording the caller keeps a control off that would otherwise be turned on again automatically.
+        Set<RoutingControlId> automatic = change.routingControls().stream()
+                .filter(ControlSetting::isClusterFailover)
+                .map(RoutingControl::id)
+                .collect(Collectors.toSet());
+        pending.keySet().removeIf(id -> !changed.containsKey(id) && !automatic.contains(id));
         saveAndJournal(change, pending, Caller.current().name(), reason, overridden);
     }
 
@@ -217,7 +222,16 @@ public final class RoutingControlService {
      */
     public static Optional<String> set(
             StateChange change, RegionId region, ControlSetting setting, String actor, String reason) {
-        RoutingControlId id = RoutingControlId.of(region);
+        return set(change, RoutingControlId.of(region), setting, actor, reason);
+    }
+
+    /**
+     * Sets any control on behalf of an internal component.
+     *
+     * @return the first safety violation, in which case nothing is changed
+     */
+    public static Optional<String> set(
+            StateChange change, RoutingControlId id, ControlSetting setting, String actor, String reason) {
         Optional<Integer> share = Optional.of(setting.share()).filter(percent -> percent < RoutingControl.FULL_SHARE);
         DesiredControl desired = new DesiredControl(setting.state(), share, "");
         Map<RoutingControlId, ControlState> changed = pendingChanges(change, Map.of(id, desired));

@@ -20,6 +20,8 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
@@ -35,6 +37,9 @@ import dev.holdfast.region.InstrumentedStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Scaling;
@@ -42,6 +47,8 @@ import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.safety.SafetyRule;
+import dev.holdfast.region.safety.SafetyRuleId;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RoutingControlService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -64,6 +71,7 @@ class EvacuationReconcilerTest {
 
     private static final ClusterId SHOP = new ClusterId("shop");
     private static final RegionId EU = new RegionId("eu");
+    private static final RoutingControlId EU_SHOP = RoutingControlId.of(EU, SHOP);
     private static final List<String> REGIONS = List.of("ap", "eu", "us");
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final EvacuationSettings SETTINGS = new EvacuationSettings(
@@ -80,6 +88,11 @@ class EvacuationReconcilerTest {
 
     private final Map<String, Long> forwarded = new HashMap<>();
     private Map<String, RegionTrafficApi> gateways = Map.of();
+
+    /** The regions in which the nodes of {@code shop} return only errors. */
+    private final Set<String> erroring = new HashSet<>();
+
+    private final Map<String, Long> errors = new HashMap<>();
     private int replicas;
     private Controller<RegionId> controller = newController();
 
@@ -111,7 +124,8 @@ class EvacuationReconcilerTest {
         return new GatewayTrafficView(
                 false,
                 Optional.of(own),
-                List.of(new GatewayTrafficView.Forwarded(SHOP, own, responses, 0, Duration.ZERO)),
+                List.of(new GatewayTrafficView.Forwarded(
+                        SHOP, own, responses, errors.getOrDefault(region, 0L), Duration.ZERO)),
                 Map.of(),
                 List.of(),
                 Optional.empty());
@@ -165,7 +179,11 @@ class EvacuationReconcilerTest {
     private void run(int seconds) {
         for (int i = 0; i < seconds; i++) {
             clock.advance(TICK);
-            rates.forEach((region, rate) -> forwarded.merge(region, rate, Long::sum));
+            rates.forEach((region, rate) -> {
+                long served = isOff(RoutingControlId.of(new RegionId(region), SHOP)) ? 0 : rate;
+                forwarded.merge(region, served, Long::sum);
+                errors.merge(region, erroring.contains(region) ? served : 0, Long::sum);
+            });
             REGIONS.stream()
                     .filter(region -> !down.contains(region + "-1"))
                     .forEach(region -> store.heartbeat(new ObserverId("in-" + region), region + "/a", 3));
@@ -177,6 +195,42 @@ class EvacuationReconcilerTest {
         return store.read(view -> ControlSetting.of(view.routingControls().stream()
                 .filter(control -> control.id().equals(RoutingControlId.of(region)))
                 .findFirst()));
+    }
+
+    private List<RoutingControlId> controlsOff() {
+        return store.read(view -> view.routingControls().stream()
+                .filter(control -> control.state() == ControlState.OFF)
+                .map(RoutingControl::id)
+                .toList());
+    }
+
+    private boolean isOff(RoutingControlId control) {
+        return controlsOff().contains(control);
+    }
+
+    /** Declares a cluster with one healthy node in each region. */
+    private void declareInAllRegions(String cluster) {
+        store.change(change -> {
+            change.record(entry(EventType.CLUSTER_DECLARED));
+            change.put(cluster(cluster));
+            REGIONS.forEach(region -> change.put(
+                    node(cluster + "-" + region, cluster, region, "a").withSynchronizedIn(Optional.of(0L))));
+            return true;
+        });
+        updateVerdicts();
+    }
+
+    private void startTrafficWithSecondCluster() {
+        declareInAllRegions("blog");
+        startTraffic();
+    }
+
+    private void startTraffic() {
+        gateways =
+                Map.of("1", () -> trafficReport("ap"), "2", () -> trafficReport("eu"), "3", () -> trafficReport("us"));
+        controller = newController();
+        REGIONS.forEach(region -> rates.put(region, 100L));
+        run(15);
     }
 
     private Evacuation newest() {
@@ -220,6 +274,7 @@ class EvacuationReconcilerTest {
 
     @Test
     void keepsMinimumShareForSingleRegionClusterUntilFailback() {
+        declareInAllRegions("blog");
         failAndRecoverWithSingleRegionCluster();
         assertThat(control(EU)).isEqualTo(ControlSetting.on(1));
         assertThat(newest().status()).contains("wiki");
@@ -228,7 +283,7 @@ class EvacuationReconcilerTest {
         run(5);
         assertThat(control(EU)).isEqualTo(ControlSetting.on(10));
 
-        fail("eu-1", "eu-2");
+        fail("eu-1", "eu-2", "blog-eu");
         run(2);
         assertThat(control(EU)).isEqualTo(ControlSetting.on(1));
         fail("wiki-1");
@@ -480,5 +535,202 @@ class EvacuationReconcilerTest {
 
         assertThat(instrumented.transactions() - before).isEqualTo(5);
         assertThat(store.countHeld("evacuations")).isZero();
+    }
+
+    @Test
+    void clusterThatFailsItsChecksLeavesRegionOnForOthers() {
+        declareInAllRegions("blog");
+        fail("eu-1", "eu-2");
+        run(30);
+
+        assertThat(controlsOff()).isEmpty();
+        assertThat(journal()).doesNotContain(EventType.REGION_FAILED, EventType.REGION_FAILOVER_SKIPPED);
+
+        fail("blog-eu");
+        run(5);
+        assertThat(controlsOff()).containsExactly(RoutingControlId.of(EU));
+    }
+
+    @Test
+    void clusterThatReturnsErrorsLeavesRegionAloneAndReturns() {
+        startTrafficWithSecondCluster();
+        erroring.add("eu");
+        run(15);
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+        assertThat(journal())
+                .containsOnlyOnce(EventType.CLUSTER_FAILED_IN_REGION)
+                .doesNotContain(EventType.REGION_FAILED);
+
+        erroring.clear();
+        controller = newController();
+        run(50);
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+        run(10);
+        assertThat(controlsOff()).isEmpty();
+        run(5);
+        assertThat(store.countHeld("evacuations")).isZero();
+    }
+
+    @Test
+    void clusterThatStillFailsAfterFailbackLeavesAgainWithoutDelay() {
+        startTrafficWithSecondCluster();
+        erroring.add("eu");
+        int secondsOn = 0;
+        run(15);
+        for (int i = 0; i < 100; i++) {
+            run(1);
+            secondsOn += isOff(EU_SHOP) ? 0 : 1;
+        }
+
+        assertThat(secondsOn).isBetween(1, 2);
+    }
+
+    @Test
+    void clusterReturnsAtOnceWhenNoOtherRegionCanServeIt() {
+        startTrafficWithSecondCluster();
+        erroring.add("eu");
+        run(15);
+        fail("ap-2", "us-2");
+        run(1);
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+
+        fail("ap-1", "us-1");
+        run(1);
+        assertThat(isOff(EU_SHOP)).isFalse();
+        run(30);
+        assertThat(isOff(EU_SHOP)).isFalse();
+    }
+
+    @Test
+    void clusterThatFailsEverywhereStaysOn() {
+        startTrafficWithSecondCluster();
+        erroring.addAll(REGIONS);
+        run(40);
+
+        assertThat(journal()).doesNotContain(EventType.ROUTING_CONTROL_CHANGED);
+    }
+
+    @Test
+    void clusterLeavesTwoFailingRegionsForTheThird() {
+        startTrafficWithSecondCluster();
+        erroring.addAll(List.of("ap", "eu"));
+        run(15);
+
+        assertThat(controlsOff()).containsExactlyInAnyOrder(EU_SHOP, new RoutingControlId("ap/shop"));
+    }
+
+    @Test
+    void triesIdleRegionOncePerStabilizationWindow() {
+        startTrafficWithSecondCluster();
+        rates.putAll(Map.of("ap", 0L, "us", 0L));
+        run(15);
+        erroring.addAll(REGIONS);
+        run(15);
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+
+        rates.putAll(Map.of("ap", 50L, "us", 50L));
+        run(2);
+        assertThat(controlsOff()).isEmpty();
+        rates.putAll(Map.of("ap", 0L, "us", 0L));
+        run(50);
+        assertThat(journal()).containsOnlyOnce(EventType.CLUSTER_FAILED_IN_REGION);
+        run(15);
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+    }
+
+    @Test
+    void clusterLeavesRegionWhoseUnhealthyNodesCausePanicMode() {
+        declareInAllRegions("blog");
+        List<String> added = List.of("eu-3", "eu-4", "eu-5");
+        store.change(change -> {
+            change.record(entry(EventType.NODE_DECLARED));
+            added.forEach(id -> change.put(node(id, "shop", "eu", "a").withSynchronizedIn(Optional.of(0L))));
+            return true;
+        });
+        fail("eu-1", "eu-2", "eu-3", "eu-4", "eu-5");
+        run(5);
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+        run(90);
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+
+        down.clear();
+        updateVerdicts();
+        run(1);
+        assertThat(controlsOff()).isEmpty();
+    }
+
+    @Test
+    void regionFailoverReplacesClusterFailover() {
+        startTrafficWithSecondCluster();
+        erroring.add("eu");
+        run(15);
+        fail("eu-1", "eu-2", "blog-eu");
+        run(7);
+
+        assertThat(controlsOff()).containsExactly(RoutingControlId.of(EU));
+    }
+
+    @Test
+    void safetyRuleKeepsFailingClusterOn() {
+        startTrafficWithSecondCluster();
+        store.change(change -> {
+            change.record(entry(EventType.CLUSTER_DECLARED));
+            return change.put(
+                    RegionResources.SAFETY_RULE,
+                    new SafetyRule(
+                            new SafetyRuleId("frozen"),
+                            List.of(EU_SHOP),
+                            Optional.empty(),
+                            Optional.of(ControlState.OFF),
+                            Duration.ZERO,
+                            Revision.NONE));
+        });
+        erroring.add("eu");
+        run(30);
+
+        assertThat(controlsOff()).isEmpty();
+        assertThat(journal()).containsOnlyOnce(EventType.REGION_FAILOVER_SKIPPED);
+    }
+
+    @Test
+    void leavesClusterOffThatAnOperatorTurnedOff() {
+        startTrafficWithSecondCluster();
+        store.change(change -> RoutingControlService.set(change, EU_SHOP, ControlSetting.OFF, "ada", "repairs"));
+        run(90);
+
+        assertThat(controlsOff()).containsExactly(EU_SHOP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void releaseAnalysisSeesErrorsBeforeTrafficMoves(boolean onlyCluster) {
+        if (!onlyCluster) {
+            declareInAllRegions("blog");
+        }
+        startTraffic();
+        declareApplication(Optional.empty());
+        store.change(change -> {
+            change.record(entry(EventType.DEPLOYMENT_STARTED));
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    new Deployment(
+                            SHOP,
+                            1,
+                            new Release("1", Optional.empty(), List.of("run"), Map.of(), Optional.empty()),
+                            RolloutPlan.DEFAULT,
+                            DeploymentState.RUNNING,
+                            Map.of(),
+                            "ada",
+                            change.now(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Revision.NONE));
+        });
+        erroring.add("eu");
+        run(60);
+        assertThat(controlsOff()).isEmpty();
+
+        run(10);
+        assertThat(controlsOff()).containsExactly(onlyCluster ? RoutingControlId.of(EU) : EU_SHOP);
     }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.safety.ControlSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -305,5 +307,17 @@ class RoutingControlsApiTest extends ApiTest {
                 "controls[0].id");
         expectProblem(
                 patchControls("{\"controls\": [{\"id\": \"eu\"}]}"), 422, "validation-failed", "controls[0].state");
+    }
+
+    @Test
+    void operatorTakesOverControlThatWasTurnedOffAutomatically() {
+        store.change(change -> RoutingControlService.set(
+                change, new RoutingControlId("eu/shop"), ControlSetting.OFF, ControlSetting.AUTOMATIC_ACTOR, "errors"));
+
+        assertThat(put(CONTROLS + "/eu/shop", OFF))
+                .hasStatusOk()
+                .bodyJson()
+                .extractingPath("$.changedBy")
+                .isEqualTo("ada");
     }
 }

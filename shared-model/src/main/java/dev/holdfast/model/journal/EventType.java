@@ -148,7 +148,9 @@ public enum EventType implements JournalEventType {
     INSTANCES_CHANGED,
     /** So many nodes are down that the region is considered lost. The impact on other regions was assessed. */
     REGION_FAILED,
-    /** A failed region continues to receive traffic. The event states why no action was taken. */
+    /** A cluster failed in one region, which was turned off for that cluster only. */
+    CLUSTER_FAILED_IN_REGION,
+    /** A region that failed, entirely or for one cluster, keeps its routing control. The event states why. */
     REGION_FAILOVER_SKIPPED,
     EVACUATION_STARTED,
     /** The evacuation made progress, or an operator paused it, resumed it or requested failback. */

@@ -6,14 +6,17 @@ import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.load.TrafficRates;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,9 @@ import java.util.stream.Collectors;
 
 /**
  * The health of a region, derived from node verdicts and from the opinions of observers in other regions.
+ *
+ * <p>A region fails only if its totals and enough of its clusters show the failure. The totals alone can be dominated
+ * by one large cluster, which {@link ClusterFailoverDecider} handles instead.
  *
  * @param nodes the number of nodes that are expected to serve
  * @param down how many of those nodes are down
@@ -33,6 +39,12 @@ public record RegionHealth(
 
     /** A single down node is a cluster problem, however small the region is. */
     private static final int MIN_DOWN_NODES = 2;
+
+    /** Unless the region hosts no other, a single failing cluster says nothing about the region. */
+    private static final int MIN_FAILING_CLUSTERS = 2;
+
+    /** Below this request rate, a few coincidental errors would make a cluster count toward a region failure. */
+    private static final double MIN_CLUSTER_REQUESTS_PER_SECOND = 1;
 
     /**
      * The reason why a region counts as failed.
@@ -52,10 +64,25 @@ public record RegionHealth(
     /**
      * The thresholds at which a region counts as failed.
      *
-     * @param downPercent percentage of nodes that are down
+     * @param downPercent percentage of nodes that are down, and of clusters that fail
      * @param errorPercent percentage of error responses; applies only if other regions do better
      */
-    public record Thresholds(int downPercent, int errorPercent) {}
+    public record Thresholds(int downPercent, int errorPercent) {
+
+        /** Returns how many of {@code total} nodes or clusters reach {@code downPercent}. */
+        int downCount(int total) {
+            return Math.ceilDiv(total * downPercent, 100);
+        }
+
+        boolean isFailing(ResponseRate rate) {
+            return rate.errorPercent() >= errorPercent;
+        }
+
+        /** Returns whether the error rate is clearly below the threshold, which includes having no responses. */
+        boolean isAcceptable(ResponseRate rate) {
+            return rate.errorPercent() < errorPercent / 2.0;
+        }
+    }
 
     public boolean isHealthy() {
         return failure.isEmpty();
@@ -68,22 +95,90 @@ public record RegionHealth(
 
     public static RegionHealth of(RegionId region, Evidence evidence, Thresholds thresholds) {
         RemoteObservers observers = new RemoteObservers(region, evidence);
-        List<Node> nodes = evidence.state().clusters().values().stream()
-                .flatMap(cluster -> cluster.nodes().stream().filter(node -> isExpectedToServe(cluster, node)))
-                .filter(node -> node.region().equals(region))
+        List<ClusterInRegion> clusters = evidence.state().clusters().values().stream()
+                .map(cluster -> ClusterInRegion.of(cluster, region, observers))
+                .filter(cluster -> cluster.nodes() > 0)
                 .toList();
-        List<Instant> down = nodes.stream()
-                .flatMap(node -> downSince(node, evidence.state(), observers).stream())
+        int nodes = clusters.stream().mapToInt(ClusterInRegion::nodes).sum();
+        List<Instant> down = clusters.stream()
+                .flatMap(cluster -> cluster.down().stream())
                 .sorted()
                 .toList();
-        int downThreshold = Math.max(MIN_DOWN_NODES, Math.ceilDiv(nodes.size() * thresholds.downPercent(), 100));
         RegionResponseRates responseRates = RegionResponseRates.of(region, evidence.state(), evidence.traffic());
-        Optional<Failure> failure = down.size() >= downThreshold && observers.hasQuorum()
-                ? Optional.of(new Failure(
-                        "%d of its %d nodes are down".formatted(down.size(), nodes.size()),
-                        Optional.of(down.get(downThreshold - 1))))
-                : errorRateFailure(responseRates, thresholds);
-        return new RegionHealth(region, nodes.size(), down.size(), failure, responseRates);
+        Optional<Failure> failure = reachedAt(down, Math.max(MIN_DOWN_NODES, thresholds.downCount(nodes)))
+                .filter(_ -> observers.hasQuorum())
+                .flatMap(nodesSince -> clustersDownSince(region, clusters, evidence, thresholds)
+                        .map(clustersSince -> clustersSince.isAfter(nodesSince) ? clustersSince : nodesSince))
+                .map(since ->
+                        new Failure("%d of its %d nodes are down".formatted(down.size(), nodes), Optional.of(since)))
+                .or(() -> errorRateFailure(responseRates, thresholds)
+                        .filter(_ -> haveClustersErrors(region, clusters, evidence.traffic(), thresholds)));
+        return new RegionHealth(region, nodes, down.size(), failure, responseRates);
+    }
+
+    /**
+     * The part of a cluster that is in the region.
+     *
+     * @param nodes the number of nodes that are expected to serve
+     * @param down since when each down node has been down, in ascending order
+     */
+    private record ClusterInRegion(ClusterId id, int nodes, List<Instant> down) {
+
+        static ClusterInRegion of(ClusterSnapshot cluster, RegionId region, RemoteObservers observers) {
+            List<Node> nodes = cluster.nodes().stream()
+                    .filter(node -> node.region().equals(region) && isExpectedToServe(cluster, node))
+                    .toList();
+            return new ClusterInRegion(
+                    cluster.cluster().id(),
+                    nodes.size(),
+                    nodes.stream()
+                            .flatMap(node -> downSince(node, cluster, observers).stream())
+                            .sorted()
+                            .toList());
+        }
+    }
+
+    /** Returns when the number of ascending {@code times} reached {@code count}, if it has. */
+    static Optional<Instant> reachedAt(List<Instant> times, int count) {
+        return count > 0 && times.size() >= count ? Optional.of(times.get(count - 1)) : Optional.empty();
+    }
+
+    /** Returns how many of a region's clusters must fail for the region to fail. */
+    private static int clusterThreshold(int clusters, Thresholds thresholds) {
+        return Math.min(clusters, Math.max(MIN_FAILING_CLUSTERS, thresholds.downCount(clusters)));
+    }
+
+    /** Returns since when enough clusters have had enough nodes down, if they have. */
+    private static Optional<Instant> clustersDownSince(
+            RegionId region, List<ClusterInRegion> clusters, Evidence evidence, Thresholds thresholds) {
+        boolean hasLiveObserver = evidence.observers().stream()
+                .anyMatch(observer -> observer.live() && RemoteObservers.isIn(region, observer));
+        List<Instant> down = new ArrayList<>();
+        int counted = 0;
+        for (ClusterInRegion cluster : clusters) {
+            Optional<Instant> since = reachedAt(cluster.down(), thresholds.downCount(cluster.nodes()));
+            since.ifPresent(down::add);
+            // Failed checks are ignored while a dependency is unavailable, so the verdicts do not show that the cluster
+            // is up. A live observer still shows that the region is.
+            if (since.isPresent()
+                    || hasLiveObserver
+                    || evidence.state().unavailableDependencyOf(cluster.id()).isEmpty()) {
+                counted++;
+            }
+        }
+        return reachedAt(down.stream().sorted().toList(), clusterThreshold(counted, thresholds));
+    }
+
+    /** Returns whether enough clusters return errors in this region and not in the others. */
+    private static boolean haveClustersErrors(
+            RegionId region, List<ClusterInRegion> clusters, TrafficRates traffic, Thresholds thresholds) {
+        long failing = clusters.stream()
+                .map(cluster -> RegionResponseRates.of(region, cluster.id(), traffic))
+                .filter(rates -> rates.own().perSecond() >= MIN_CLUSTER_REQUESTS_PER_SECOND
+                        && thresholds.isFailing(rates.own())
+                        && thresholds.isAcceptable(rates.others()))
+                .count();
+        return failing >= clusterThreshold(clusters.size(), thresholds);
     }
 
     /** A node that is still starting and has never synchronized does not count as lost. */
@@ -93,9 +188,8 @@ public record RegionHealth(
                 && !cluster.isInactiveSpare(node);
     }
 
-    private static Optional<Instant> downSince(Node node, ClusterState state, RemoteObservers observers) {
-        return Optional.ofNullable(state.clusters().get(node.cluster()))
-                .flatMap(cluster -> cluster.healthOf(node.id()))
+    private static Optional<Instant> downSince(Node node, ClusterSnapshot cluster, RemoteObservers observers) {
+        return cluster.healthOf(node.id())
                 .filter(health ->
                         health.decided().filter(HealthStatus.UNHEALTHY::equals).isPresent())
                 .map(NodeHealth::since)
@@ -105,8 +199,8 @@ public record RegionHealth(
     private static Optional<Failure> errorRateFailure(RegionResponseRates responseRates, Thresholds thresholds) {
         // Errors that occur everywhere are not caused by this region, and no other region would do better.
         boolean failed = responseRates.hasEnoughTraffic()
-                && responseRates.own().errorPercent() >= thresholds.errorPercent()
-                && responseRates.others().errorPercent() < thresholds.errorPercent() / 2.0;
+                && thresholds.isFailing(responseRates.own())
+                && thresholds.isAcceptable(responseRates.others());
         return failed
                 ? Optional.of(new Failure(
                         "at least %d%% of its responses are errors".formatted(thresholds.errorPercent()),

@@ -35,6 +35,7 @@ class RegionSimulationTest {
     @Tag("sampled")
     void someRegionServesDespiteFaultsAndConcurrentOperatorActions() {
         long rejections = 0;
+        long clusterFailovers = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             RegionWorld[] last = new RegionWorld[1];
             run(seed, RegionWorld::tickWithFaults, world -> {
@@ -42,6 +43,12 @@ class RegionSimulationTest {
                 last[0] = world;
             });
             rejections += last[0].rejections;
+            clusterFailovers += last[0].clusterFailovers;
+        }
+        if (SEEDS >= 10) {
+            assertThat(clusterFailovers)
+                    .as("regions turned off for one cluster")
+                    .isPositive();
         }
         if (SEEDS >= DEFAULT_SEEDS) {
             assertThat(rejections).as("changes rejected by safety rules").isPositive();

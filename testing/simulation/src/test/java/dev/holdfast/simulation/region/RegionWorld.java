@@ -3,6 +3,8 @@ package dev.holdfast.simulation.region;
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.Observer;
+import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -10,6 +12,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.secret.SecretUrl;
@@ -19,6 +22,7 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.Region;
 import dev.holdfast.region.deployment.decision.DeploymentAction;
 import dev.holdfast.region.deployment.decision.DeploymentDecider;
 import dev.holdfast.region.deployment.decision.DeploymentSnapshot;
@@ -30,6 +34,7 @@ import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Strategy;
+import dev.holdfast.region.evacuation.decision.ClusterFailoverDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationCommand;
 import dev.holdfast.region.evacuation.decision.EvacuationDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationSnapshot;
@@ -39,6 +44,8 @@ import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.evacuation.model.EvacuationPlan;
 import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.load.ResponseRate;
+import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.safety.RoutingControlSnapshot;
 import dev.holdfast.region.safety.SafetyDecider;
@@ -66,6 +73,9 @@ import java.util.stream.IntStream;
  *
  * <p>These invariants are checked after each step: at least one region is on; the last serving region is never turned
  * off; enough instances serve during a rollout; and no region completes a release that has never served traffic.
+ *
+ * <p>A {@link SimulatedService} fails in single regions. That never fails a region, and the service returns errors only
+ * briefly while it works in another region that is on.
  */
 final class RegionWorld {
 
@@ -79,8 +89,18 @@ final class RegionWorld {
     private static final EvacuationPlan PLAN =
             new EvacuationPlan(List.of(25, 100), Duration.ofSeconds(5), 85, true, List.of(), Duration.ofSeconds(30));
 
+    private static final ClusterFailoverDecider.Settings SETTINGS = new ClusterFailoverDecider.Settings(
+            new RegionHealth.Thresholds(50, 50),
+            Duration.ofSeconds(FAILED_AFTER),
+            PLAN.stabilizationWindow(),
+            PLAN.hold());
+
     final Map<RegionId, SimulatedRegion> regions = new TreeMap<>();
-    private final Map<RegionId, RoutingControl> controls = new HashMap<>();
+    private final Map<RoutingControlId, RoutingControl> controls = new HashMap<>();
+    private final SimulatedService service =
+            new SimulatedService(List.of(new RegionId("ap"), new RegionId("eu"), new RegionId("us")));
+    private final Map<RegionId, Instant> serviceFailingSince = new HashMap<>();
+    private final Map<RegionId, Integer> avoidableErrorSeconds = new HashMap<>();
     private final Map<RegionId, Evacuation> evacuations = new HashMap<>();
     private final Random random;
     private final Deque<String> trace = new ArrayDeque<>();
@@ -93,6 +113,7 @@ final class RegionWorld {
     private int instanceCount;
     int outages;
     int rejections;
+    int clusterFailovers;
 
     RegionWorld(long seed) {
         random = new Random(seed);
@@ -198,6 +219,13 @@ final class RegionWorld {
                 SimulatedRegion standby = Objects.requireNonNull(regions.get(STANDBY));
                 standby.nodes = standby.nodes == 0 ? SimulatedRegion.NODES : 0;
             }
+            case 13, 14, 15 -> {
+                List<SimulatedService.Condition> conditions = List.of(SimulatedService.Condition.values());
+                SimulatedService.Condition condition = conditions.get(random.nextInt(conditions.size()));
+                service.conditions.computeIfPresent(randomRegion().id, (_, _) -> condition);
+                log("the service is now " + service.conditions);
+            }
+            case 16 -> service.recover();
             default -> {}
         }
         tick();
@@ -252,12 +280,16 @@ final class RegionWorld {
     }
 
     private ControlSetting control(RegionId region) {
-        return ControlSetting.of(Optional.ofNullable(controls.get(region)));
+        return ControlSetting.of(Optional.ofNullable(controls.get(RoutingControlId.of(region))));
+    }
+
+    private boolean setControl(RegionId region, ControlSetting setting, String by) {
+        return setControl(RoutingControlId.of(region), setting, by, Optional.empty());
     }
 
     /** Validates and applies the change in one transaction, as the service does. */
-    private boolean setControl(RegionId region, ControlSetting setting, String by) {
-        if (control(region).equals(setting)) {
+    private boolean setControl(RoutingControlId id, ControlSetting setting, String by, Optional<String> reason) {
+        if (ControlSetting.of(Optional.ofNullable(controls.get(id))).equals(setting)) {
             return true;
         }
         boolean servedBefore = isServed();
@@ -266,23 +298,23 @@ final class RegionWorld {
                 List.copyOf(regions.keySet()),
                 List.copyOf(controls.values()),
                 List.of(),
-                List.of(clusterSnapshot()));
-        if (!SafetyDecider.findViolations(snapshot, Map.of(RoutingControlId.of(region), setting.state()))
-                .isEmpty()) {
+                List.of(clusterSnapshot(), serviceSnapshot()));
+        if (!SafetyDecider.findViolations(snapshot, Map.of(id, setting.state())).isEmpty()) {
             return false;
         }
+        Instant toggledAt = Optional.ofNullable(controls.get(id))
+                .filter(before -> before.state() == setting.state())
+                .map(RoutingControl::toggledAt)
+                .orElse(now);
         controls.put(
-                region,
-                new RoutingControl(
-                        RoutingControlId.of(region),
-                        setting.state(),
-                        setting.share(),
-                        now,
-                        now,
-                        by,
-                        Optional.empty(),
-                        Revision.NONE));
-        log(by + " set " + region + " to " + setting);
+                id,
+                new RoutingControl(id, setting.state(), setting.share(), now, toggledAt, by, reason, Revision.NONE));
+        if (setting.equals(ControlSetting.OFF)) {
+            // Every change wakes the reconciler, even one that is undone within the same step.
+            serviceFailingSince.remove(id.region());
+            avoidableErrorSeconds.remove(id.region());
+        }
+        log(by + " set " + id + " to " + setting);
         require(regions.keySet().stream().anyMatch(any -> control(any).state() == ControlState.ON), "no region is on");
         require(!servedBefore || isServed(), "the last serving region was turned off");
         return true;
@@ -335,6 +367,8 @@ final class RegionWorld {
                         control(region.id).equals(ControlSetting.on(100)) && region.lostFor == 0));
         deploy();
         regions.keySet().forEach(region -> reconcileEvacuation(region, rates));
+        service.conditions.keySet().forEach(this::reconcileService);
+        checkService();
     }
 
     /** Returns the request rate that gateways route to each serving region; empty if no region is serving. */
@@ -438,7 +472,7 @@ final class RegionWorld {
             boolean failed = !health.isHealthy()
                     && hasOtherHealthyRegion(id)
                     && control(id).state() == ControlState.ON;
-            if (failed && setControl(id, ControlSetting.OFF, "region failover")) {
+            if (failed && setControl(id, ControlSetting.OFF, ControlSetting.AUTOMATIC_ACTOR)) {
                 evacuations.put(id, evacuation(id, Evacuation.Cause.FAILURE, Evacuation.Phase.EVACUATED));
             }
             return;
@@ -462,8 +496,91 @@ final class RegionWorld {
                 List.of(),
                 List.of(),
                 List.of()));
-        if (decision.control().isEmpty() || setControl(id, decision.control().get(), "evacuation")) {
+        if (decision.control().isEmpty() || setControl(id, decision.control().get(), ControlSetting.AUTOMATIC_ACTOR)) {
             evacuations.put(id, decision.next());
+        }
+    }
+
+    private boolean isLost(RegionId region) {
+        return Objects.requireNonNull(regions.get(region)).lostFor > 0;
+    }
+
+    private ClusterState.ClusterSnapshot serviceSnapshot() {
+        return service.snapshot(this::isLost)
+                .withDisabledRegions(
+                        DisabledRegions.of(List.copyOf(controls.values())).forCluster(SimulatedService.ID));
+    }
+
+    private TrafficRates serviceTraffic(ClusterState.ClusterSnapshot cluster) {
+        return new TrafficRates(
+                Map.of(SimulatedService.ID, service.rates(cluster)), Map.of(), TrafficRates.Coverage.COMPLETE);
+    }
+
+    private void reconcileService(RegionId region) {
+        ClusterState.ClusterSnapshot cluster = serviceSnapshot();
+        TrafficRates traffic = serviceTraffic(cluster);
+        if (ClusterFailoverDecider.failure(region, cluster, traffic, SETTINGS.thresholds())
+                .isPresent()) {
+            serviceFailingSince.putIfAbsent(region, now);
+        } else {
+            serviceFailingSince.remove(region);
+        }
+        ClusterFailoverDecider.Snapshot snapshot = new ClusterFailoverDecider.Snapshot(
+                now,
+                region,
+                cluster,
+                List.copyOf(controls.values()),
+                traffic,
+                false,
+                serviceFailingSince.getOrDefault(region, now));
+        ClusterFailoverDecider.decide(snapshot, SETTINGS).ifPresent(decision -> {
+            boolean applied = setControl(
+                    RoutingControlId.of(region, SimulatedService.ID),
+                    decision.control(),
+                    ControlSetting.AUTOMATIC_ACTOR,
+                    Optional.of(decision.reason()));
+            require(applied, "the safety rules rejected " + decision);
+            clusterFailovers += decision.control().equals(ControlSetting.OFF) ? 1 : 0;
+        });
+    }
+
+    private void checkService() {
+        ClusterState.ClusterSnapshot cluster = serviceSnapshot();
+        Map<RegionId, ResponseRate> rates = service.rates(cluster);
+        require(
+                !rates.isEmpty()
+                        || cluster.nodes().stream()
+                                .noneMatch(node -> cluster.couldTakeTraffic(node)
+                                        && control(node.region()).state() == ControlState.ON),
+                "the service is off in all regions that could serve it");
+
+        ClusterState.ClusterSnapshot shop = clusterSnapshot();
+        RegionHealth.Evidence evidence = new RegionHealth.Evidence(
+                new ClusterState(
+                        Revision.NONE,
+                        regions.keySet().stream()
+                                .map(id ->
+                                        new Region(id, id.value(), List.of(new ZoneId("a")), Map.of(), Revision.NONE))
+                                .toList(),
+                        Map.of(SHOP, shop, SimulatedService.ID, cluster)),
+                regions.keySet().stream()
+                        .map(id -> new Observer(new ObserverId("in-" + id), id.value(), 3, false, now, true))
+                        .toList(),
+                List.of(),
+                serviceTraffic(cluster));
+        boolean worksSomewhere = rates.values().stream().anyMatch(rate -> rate.errorsPerSecond() == 0);
+        for (RegionId id : service.conditions.keySet()) {
+            SimulatedRegion region = Objects.requireNonNull(regions.get(id));
+            boolean isHealthy =
+                    RegionHealth.of(id, evidence, SETTINGS.thresholds()).isHealthy();
+            require(isHealthy || 2 * region.readyCount() <= region.replicas.size(), "the service alone failed " + id);
+            require(!isHealthy || !isLost(id), "the loss of " + id + " was not detected");
+
+            boolean avoidable =
+                    worksSomewhere && rates.getOrDefault(id, ResponseRate.NONE).errorsPerSecond() > 0;
+            int seconds = avoidable ? avoidableErrorSeconds.getOrDefault(id, 0) + 1 : 0;
+            avoidableErrorSeconds.put(id, seconds);
+            require(seconds <= 2 * FAILED_AFTER, "the service keeps returning errors in " + id);
         }
     }
 
@@ -478,6 +595,7 @@ final class RegionWorld {
     /** Stops all faults, and lets operators turn on all regions that they turned off. */
     void settle(int seconds) {
         load = BASE_LOAD;
+        service.recover();
         regions.values().forEach(region -> region.lostFor = 0);
         for (int i = 0; i < seconds; i++) {
             if (i == seconds / 2) {
@@ -494,6 +612,7 @@ final class RegionWorld {
                     .forEach(region -> setControl(region, ControlSetting.on(100), "operator"));
             tick();
         }
+        require(serviceSnapshot().off().isEmpty(), "the service did not return to all regions");
         require(deployment.state().isFinal(), "the deployment did not finish: " + deployment);
         regions.values().forEach(region -> {
             require(control(region.id).equals(ControlSetting.on(100)), region.id + " did not return to full traffic");
