@@ -6,6 +6,7 @@ import dev.holdfast.health.watch.OpinionTracker;
 import dev.holdfast.health.watch.RestoredState;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
@@ -31,6 +32,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
@@ -47,9 +50,6 @@ import reactor.core.scheduler.Scheduler;
 public final class OpinionPublisher implements Disposable {
 
     private static final Logger log = LoggerFactory.getLogger(OpinionPublisher.class);
-
-    /** The most nodes in one transaction. {@link TimedBatch} can end it sooner. */
-    private static final int BATCH_SIZE = 50;
 
     /** Above this number of nodes, reading the whole state is cheaper than reading each node. */
     private static final int MAX_INDIVIDUAL_READS = 200;
@@ -107,7 +107,7 @@ public final class OpinionPublisher implements Disposable {
         this.metrics = metrics;
         this.markedIsolated = restored.isolated();
         restored.opinions().forEach(opinion -> published.put(opinion.node(), opinion));
-        this.reconciler = new VerdictReconciler(self, store, voters, clock);
+        this.reconciler = new VerdictReconciler(self, store, voters);
     }
 
     /** Queues the node's opinion for publication. Like the other public methods, it is thread-safe and never blocks. */
@@ -250,7 +250,8 @@ public final class OpinionPublisher implements Disposable {
 
     private void publishChanged() {
         while (!changed.isEmpty() && !closed) {
-            List<NodeId> nodes = changed.stream().limit(BATCH_SIZE).toList();
+            List<NodeId> nodes =
+                    changed.stream().limit(VerdictRecorder.BATCH_SIZE).toList();
             // Remove the nodes before reading their opinions, so that a concurrent change queues them again.
             nodes.forEach(changed::remove);
             try {
@@ -299,7 +300,7 @@ public final class OpinionPublisher implements Disposable {
             published.put(local.node(), local);
             metrics.recordPublication(Duration.between(local.opinion().since(), clock.instant()));
         });
-        result.remaining().forEach(local -> changed.add(local.node()));
+
         result.delayed().forEach(opinions::retract);
         result.verdicts().forEach(this::logAndCountVerdict);
     }
@@ -311,41 +312,45 @@ public final class OpinionPublisher implements Disposable {
 
     private PublishResult recordOpinions(StateChange change, List<LocalOpinion> unpublished, Instant requestedAt) {
         List<Observer> observers = voters.read(change);
-        List<LocalOpinion> recorded = new ArrayList<>();
-        List<LocalOpinion> tooLate = new ArrayList<>();
-        List<NodeHealth> verdicts = new ArrayList<>();
         // A poorly reachable store may delay a transaction instead of failing it.
         boolean isLate = delayed || requestedAt.plus(MAX_STORE_DELAY).isBefore(clock.instant());
-        List<LocalOpinion> remaining = TimedBatch.process(unpublished, clock, local -> {
+        List<NodeId> ids = unpublished.stream().map(LocalOpinion::node).toList();
+        Map<NodeId, Node> nodes = change.nodes(ids).stream().collect(Collectors.toMap(Node::id, Function.identity()));
+        Set<NodeId> knownDown = isLate ? nodesStoredAsDown(change, ids) : Set.of();
+        List<LocalOpinion> recorded = new ArrayList<>();
+        List<Node> recordedNodes = new ArrayList<>();
+        List<LocalOpinion> tooLate = new ArrayList<>();
+        for (LocalOpinion local : unpublished) {
+            Node node = nodes.get(local.node());
             // Skip an opinion on a node that was deleted or has moved. The topology feed will report the change, and a
             // moved node is then evaluated again at its new address.
-            Optional<Node> node = change.node(local.node())
-                    .filter(present -> present.address().equals(local.address()));
-            if (node.isPresent() && isLate && isUnpublishedNetworkFailure(change, local)) {
-                tooLate.add(local);
-            } else if (node.isPresent()) {
-                change.put(local.opinion());
-                recorded.add(local);
-                VerdictRecorder.decideAndRecord(change, observers, node.get()).ifPresent(verdicts::add);
+            if (node == null || !node.address().equals(local.address())) {
+                continue;
             }
-        });
-        return new PublishResult(recorded, tooLate, remaining, verdicts);
+            if (isLate && isPossibleNetworkFailure(local) && !knownDown.contains(node.id())) {
+                tooLate.add(local);
+            } else {
+                recorded.add(local);
+                recordedNodes.add(node);
+            }
+        }
+        change.putOpinions(recorded.stream().map(LocalOpinion::opinion).toList());
+        return new PublishResult(recorded, tooLate, VerdictRecorder.decideAndRecord(change, observers, recordedNodes));
     }
 
-    /** Returns whether the opinion is DOWN because of a possible network failure and is not yet in the store. */
-    private boolean isUnpublishedNetworkFailure(StateChange change, LocalOpinion local) {
-        return local.is(Opinion.DOWN)
-                && local.opinion().evidence().outcome().isPossibleNetworkFault()
-                && change.opinionsOn(local.node()).stream()
-                        .noneMatch(known -> known.observer().equals(self) && known.opinion() == Opinion.DOWN);
+    private static boolean isPossibleNetworkFailure(LocalOpinion local) {
+        return local.is(Opinion.DOWN) && local.opinion().evidence().outcome().isPossibleNetworkFault();
     }
 
-    /** The result of one transaction, including the opinions that were too delayed or did not fit into it. */
-    private record PublishResult(
-            List<LocalOpinion> opinions,
-            List<LocalOpinion> delayed,
-            List<LocalOpinion> remaining,
-            List<NodeHealth> verdicts) {}
+    private Set<NodeId> nodesStoredAsDown(StateChange change, List<NodeId> nodes) {
+        return change.opinionsOn(nodes).stream()
+                .filter(known -> known.observer().equals(self) && known.opinion() == Opinion.DOWN)
+                .map(NodeOpinion::node)
+                .collect(Collectors.toSet());
+    }
+
+    /** The result of one transaction, including the opinions that were too delayed. */
+    private record PublishResult(List<LocalOpinion> opinions, List<LocalOpinion> delayed, List<NodeHealth> verdicts) {}
 
     /** Includes the connection count, because a store that was replaced can have the same revision. */
     private record StoreVersion(long connectionCount, Revision revision) {}

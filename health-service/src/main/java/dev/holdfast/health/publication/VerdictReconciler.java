@@ -19,7 +19,6 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Reconciles all verdicts and records lost observers after the voters change. Also reconciles individual nodes after
@@ -50,13 +50,11 @@ final class VerdictReconciler {
     private final ObserverId self;
     private final ClusterStateStore store;
     private final MissedVoters voters;
-    private final InstantSource clock;
 
-    VerdictReconciler(ObserverId self, ClusterStateStore store, MissedVoters voters, InstantSource clock) {
+    VerdictReconciler(ObserverId self, ClusterStateStore store, MissedVoters voters) {
         this.self = self;
         this.store = store;
         this.voters = voters;
-        this.clock = clock;
     }
 
     /**
@@ -106,12 +104,8 @@ final class VerdictReconciler {
     Plan planFor(Set<NodeId> nodeIds) {
         return store.read(view -> {
             List<Node> nodes = view.nodes(nodeIds);
-            List<NodeOpinion> opinions = nodes.stream()
-                    .flatMap(node -> view.opinionsOn(node.id()).stream())
-                    .toList();
-            List<NodeHealth> health = nodes.stream()
-                    .flatMap(node -> view.health(node.id()).stream())
-                    .toList();
+            List<NodeOpinion> opinions = view.opinionsOn(nodeIds);
+            List<NodeHealth> health = view.health(nodeIds);
             return new Plan(
                     view.revision(),
                     RestoredState.opinionsOf(self, nodes, opinions),
@@ -160,29 +154,13 @@ final class VerdictReconciler {
             });
         }
         List<NodeHealth> verdicts = new ArrayList<>();
-        List<NodeId> remaining = plan.outdatedVerdicts();
-        while (!remaining.isEmpty()) {
-            List<NodeId> nodes = remaining;
-            Decided batch = store.change(change -> decide(change, nodes));
-            verdicts.addAll(batch.verdicts());
-            remaining = batch.remaining();
+        for (List<NodeId> batch : plan.outdatedVerdicts().stream()
+                .gather(Gatherers.windowFixed(VerdictRecorder.BATCH_SIZE))
+                .toList()) {
+            verdicts.addAll(store.<List<NodeHealth>>change(
+                    change -> VerdictRecorder.decideAndRecord(change, voters.read(change), change.nodes(batch))));
         }
         return verdicts;
-    }
-
-    /** The new verdicts of one transaction, and the nodes that did not fit into it. */
-    private record Decided(List<NodeHealth> verdicts, List<NodeId> remaining) {}
-
-    private Decided decide(StateChange change, List<NodeId> nodes) {
-        List<Observer> observers = voters.read(change);
-        List<NodeHealth> verdicts = new ArrayList<>();
-        List<NodeId> remaining = TimedBatch.process(
-                nodes,
-                clock,
-                id -> change.node(id)
-                        .flatMap(node -> VerdictRecorder.decideAndRecord(change, observers, node))
-                        .ifPresent(verdicts::add));
-        return new Decided(verdicts, remaining);
     }
 
     /** A loss is identified by the observer and its last heartbeat, and is recorded once. */

@@ -7,10 +7,13 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateChange;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,21 +26,44 @@ final class VerdictRecorder {
 
     static final String ACTOR = "health-service";
 
+    /** The most nodes in one transaction. */
+    static final int BATCH_SIZE = 50;
+
     private VerdictRecorder() {}
 
-    /** Decides the node's verdict. If it has changed, records and returns it. */
-    static Optional<NodeHealth> decideAndRecord(StateChange change, List<Observer> observers, Node node) {
-        List<NodeOpinion> opinions = change.opinionsOn(node.id());
-        VerdictDecision decision = VerdictDecider.decide(
-                new VerdictSnapshot(node.id(), change.now(), observers, opinions, change.health(node.id())));
-        decision.change().ifPresent(health -> {
-            String message = "Node %s is %s: %s".formatted(node.id(), health.displayStatus(), decision.reason());
-            change.record(JournalEntry.of(eventTypeFor(health), ACTOR, message)
-                    .about(node.cluster(), node.id())
-                    .with(evidence(decision, health, observers, opinions)));
-            change.put(health);
-        });
-        return decision.change();
+    /**
+     * Decides the verdicts on these nodes, and records and returns those that have changed. The number of statements does
+     * not depend on the number of nodes, because all other changes wait meanwhile, including those of a failover.
+     */
+    static List<NodeHealth> decideAndRecord(StateChange change, List<Observer> observers, List<Node> nodes) {
+        if (nodes.isEmpty()) {
+            return List.of();
+        }
+        List<NodeId> ids = nodes.stream().map(Node::id).toList();
+        Map<NodeId, List<NodeOpinion>> allOpinions =
+                change.opinionsOn(ids).stream().collect(Collectors.groupingBy(NodeOpinion::node));
+        Map<NodeId, NodeHealth> stored =
+                change.health(ids).stream().collect(Collectors.toMap(NodeHealth::node, Function.identity()));
+        Instant now = change.now();
+        List<JournalEntry> events = new ArrayList<>();
+        List<NodeHealth> verdicts = new ArrayList<>();
+        for (Node node : nodes) {
+            List<NodeOpinion> opinions = allOpinions.getOrDefault(node.id(), List.of());
+            VerdictDecision decision = VerdictDecider.decide(new VerdictSnapshot(
+                    node.id(), now, observers, opinions, Optional.ofNullable(stored.get(node.id()))));
+            decision.change().ifPresent(health -> {
+                String message = "Node %s is %s: %s".formatted(node.id(), health.displayStatus(), decision.reason());
+                events.add(JournalEntry.of(eventTypeFor(health), ACTOR, message)
+                        .about(node.cluster(), node.id())
+                        .with(evidence(decision, health, observers, opinions)));
+                verdicts.add(health);
+            });
+        }
+        if (!verdicts.isEmpty()) {
+            change.recordAll(events);
+            change.putHealth(verdicts);
+        }
+        return verdicts;
     }
 
     private static EventType eventTypeFor(NodeHealth health) {

@@ -19,7 +19,7 @@ class VerdictReconcilerTest {
     private Instant now = StoreFixtures.SOME_TIME;
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> now);
     private final VerdictReconciler reconciler =
-            new VerdictReconciler(new ObserverId("health-1"), store, new MissedVoters(), () -> now);
+            new VerdictReconciler(new ObserverId("health-1"), store, new MissedVoters());
 
     @Test
     void recordsObserverLossOnceAfterStoreClockMovesBackward() {

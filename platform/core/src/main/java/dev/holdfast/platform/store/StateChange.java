@@ -66,7 +66,12 @@ public interface StateChange extends StateView {
     /** Deletes the nodes in one batch, with the semantics of {@link #delete(NodeId)}. */
     void deleteNodes(Collection<NodeId> nodes);
 
-    NodeHealth put(NodeHealth health);
+    default NodeHealth put(NodeHealth health) {
+        return putHealth(List.of(health)).getFirst();
+    }
+
+    /** Stores the verdicts on distinct nodes in one batch, and returns them in the same order with their new version. */
+    List<NodeHealth> putHealth(Collection<NodeHealth> verdicts);
 
     /** Stores the value. Its cluster must exist. */
     ClusterPrimary put(ClusterPrimary primary);
@@ -132,7 +137,12 @@ public interface StateChange extends StateView {
      * Stores an opinion. It needs no journal event and has no version. The
      * observer must be registered and the node must exist.
      */
-    void put(NodeOpinion opinion);
+    default void put(NodeOpinion opinion) {
+        putOpinions(List.of(opinion));
+    }
+
+    /** Stores distinct opinions in one batch, with the semantics of {@link #put(NodeOpinion)}. */
+    void putOpinions(Collection<NodeOpinion> opinions);
 
     /** Deletes the observer's opinions on the nodes, where they exist. Needs no journal event. */
     void withdrawOpinions(ObserverId observer, Collection<NodeId> nodes);

@@ -107,7 +107,12 @@ public interface StateView {
     List<Observer> observers();
 
     /** Returns the opinions of all observers on one node, including observers that are not live. */
-    List<NodeOpinion> opinionsOn(NodeId node);
+    default List<NodeOpinion> opinionsOn(NodeId node) {
+        return opinionsOn(List.of(node));
+    }
+
+    /** Returns the opinions of all observers on these nodes, ordered by node and observer. */
+    List<NodeOpinion> opinionsOn(Collection<NodeId> nodes);
 
     /** Returns the opinions of all observers on all nodes, including observers that are not live. */
     List<NodeOpinion> opinions();

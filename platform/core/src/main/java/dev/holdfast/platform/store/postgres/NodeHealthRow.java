@@ -14,11 +14,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 
 @Entity
 @Table(name = "node_health")
-class NodeHealthRow extends WritableRow<String> {
+class NodeHealthRow {
 
     @Id
     @Column(name = "node_id")
@@ -44,8 +45,7 @@ class NodeHealthRow extends WritableRow<String> {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     NodeHealthRow() {}
 
-    NodeHealthRow(NodeHealth health, boolean isNew) {
-        super(isNew);
+    NodeHealthRow(NodeHealth health) {
         this.node = health.node().value();
         this.status = health.status();
         this.decided = health.decided().orElse(null);
@@ -54,11 +54,6 @@ class NodeHealthRow extends WritableRow<String> {
         this.reason = health.reason();
         this.version = health.version().value();
         this.degraded = health.degraded();
-    }
-
-    @Override
-    public String getId() {
-        return node;
     }
 
     NodeHealth toHealth() {
@@ -84,5 +79,24 @@ class NodeHealthRow extends WritableRow<String> {
 
         @Query(nativeQuery = true, value = "SELECT * FROM node_health WHERE node_id = ANY(:ids) ORDER BY node_id")
         List<NodeHealthRow> findByIds(String[] ids);
+
+        /** Takes one array for each column. */
+        @Modifying(clearAutomatically = true)
+        @Query(nativeQuery = true, value = """
+            INSERT INTO node_health (version, node_id, status, decided, incarnation, since, reason, degraded)
+            SELECT :version, * FROM unnest(:nodes, :status, :decided, CAST(:incarnation AS bigint[]),
+                CAST(:since AS timestamptz[]), :reason, CAST(:degraded AS boolean[]))
+            ON CONFLICT (node_id) DO UPDATE SET version = excluded.version, status = excluded.status,
+                decided = excluded.decided, incarnation = excluded.incarnation, since = excluded.since,
+                reason = excluded.reason, degraded = excluded.degraded""")
+        void upsertAll(
+                long version,
+                @Nullable String[] nodes,
+                @Nullable String[] status,
+                @Nullable String[] decided,
+                @Nullable String[] incarnation,
+                @Nullable String[] since,
+                @Nullable String[] reason,
+                @Nullable String[] degraded);
     }
 }

@@ -15,13 +15,14 @@ import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.hibernate.annotations.ColumnTransformer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "opinion")
-class OpinionRow extends WritableRow<OpinionRow.Key> {
+class OpinionRow {
 
     @EmbeddedId
     Key key;
@@ -31,10 +32,8 @@ class OpinionRow extends WritableRow<OpinionRow.Key> {
 
     Instant since;
 
-    @ColumnTransformer(write = "cast(? as jsonb)")
     String evidence;
 
-    @ColumnTransformer(write = "cast(? as jsonb)")
     String falls;
 
     @Column(name = "failed_for_ms")
@@ -43,19 +42,13 @@ class OpinionRow extends WritableRow<OpinionRow.Key> {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     OpinionRow() {}
 
-    OpinionRow(NodeOpinion opinion, boolean isNew) {
-        super(isNew);
+    OpinionRow(NodeOpinion opinion) {
         this.key = new Key(opinion.node().value(), opinion.observer().value());
         this.opinion = opinion.opinion();
         this.since = ColumnCodec.truncateToMicros(opinion.since());
         this.evidence = ColumnCodec.write(opinion.evidence());
         this.falls = ColumnCodec.write(opinion.falls());
         this.failedForMillis = opinion.failedFor().toMillis();
-    }
-
-    @Override
-    public OpinionRow.Key getId() {
-        return key;
     }
 
     NodeOpinion toOpinion() {
@@ -74,7 +67,7 @@ class OpinionRow extends WritableRow<OpinionRow.Key> {
             @Column(name = "node_id") String node,
             @Column(name = "observer_id") String observer) {}
 
-    interface Queries extends RowRepository<OpinionRow, Key> {
+    interface Queries extends Repository<OpinionRow, Key> {
 
         @Query("from OpinionRow opinion order by opinion.key.node, opinion.key.observer")
         List<OpinionRow> findAllOrdered();
@@ -86,8 +79,27 @@ class OpinionRow extends WritableRow<OpinionRow.Key> {
         """)
         List<OpinionRow> findBySuspectNodes();
 
-        @Query("from OpinionRow opinion where opinion.key.node = :node order by opinion.key.observer")
-        List<OpinionRow> findByNode(String node);
+        @Query(
+                nativeQuery = true,
+                value = "SELECT * FROM opinion WHERE node_id = ANY(:nodes) ORDER BY node_id, observer_id")
+        List<OpinionRow> findByNodes(String[] nodes);
+
+        /** Takes one array for each column. */
+        @Modifying(clearAutomatically = true)
+        @Query(nativeQuery = true, value = """
+            INSERT INTO opinion (node_id, observer_id, opinion, since, evidence, falls, failed_for_ms)
+            SELECT * FROM unnest(:nodes, :observers, :opinions, CAST(:since AS timestamptz[]),
+                CAST(:evidence AS jsonb[]), CAST(:falls AS jsonb[]), CAST(:failedFor AS bigint[]))
+            ON CONFLICT (node_id, observer_id) DO UPDATE SET opinion = excluded.opinion, since = excluded.since,
+                evidence = excluded.evidence, falls = excluded.falls, failed_for_ms = excluded.failed_for_ms""")
+        void upsertAll(
+                @Nullable String[] nodes,
+                @Nullable String[] observers,
+                @Nullable String[] opinions,
+                @Nullable String[] since,
+                @Nullable String[] evidence,
+                @Nullable String[] falls,
+                @Nullable String[] failedFor);
 
         @Modifying(clearAutomatically = true)
         @Query(

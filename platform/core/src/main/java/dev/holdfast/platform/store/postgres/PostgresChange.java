@@ -244,12 +244,30 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public NodeHealth put(NodeHealth health) {
-        Optional<NodeHealth> stored = health(health.node());
-        requireVersion("health of " + health.node(), stored.map(NodeHealth::version), health.version());
-        NodeHealthRow row = new NodeHealthRow(health.withVersion(latest), stored.isEmpty());
-        save(tables.health(), row);
-        return row.toHealth();
+    public List<NodeHealth> putHealth(Collection<NodeHealth> verdicts) {
+        if (verdicts.isEmpty()) {
+            return List.of();
+        }
+        Map<NodeId, Revision> stored = new HashMap<>();
+        health(verdicts.stream().map(NodeHealth::node).toList()).forEach(old -> stored.put(old.node(), old.version()));
+        List<NodeHealthRow> rows = new ArrayList<>();
+        for (NodeHealth health : verdicts) {
+            requireVersion(
+                    "health of " + health.node(), Optional.ofNullable(stored.get(health.node())), health.version());
+            rows.add(new NodeHealthRow(health.withVersion(latest)));
+        }
+        checkDeadline();
+        tables.health()
+                .upsertAll(
+                        latest.value(),
+                        column(rows, row -> row.node),
+                        column(rows, row -> row.status.name()),
+                        column(rows, row -> row.decided == null ? null : row.decided.name()),
+                        column(rows, row -> Long.toString(row.incarnation)),
+                        column(rows, row -> row.since.toString()),
+                        column(rows, row -> row.reason),
+                        column(rows, row -> Boolean.toString(row.degraded)));
+        return rows.stream().map(NodeHealthRow::toHealth).toList();
     }
 
     @Override
@@ -435,10 +453,21 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public void put(NodeOpinion opinion) {
-        boolean known = opinionsOn(opinion.node()).stream()
-                .anyMatch(stored -> stored.observer().equals(opinion.observer()));
-        save(tables.opinions(), new OpinionRow(opinion, !known));
+    public void putOpinions(Collection<NodeOpinion> opinions) {
+        if (opinions.isEmpty()) {
+            return;
+        }
+        List<OpinionRow> rows = opinions.stream().map(OpinionRow::new).toList();
+        checkDeadline();
+        tables.opinions()
+                .upsertAll(
+                        column(rows, row -> row.key.node()),
+                        column(rows, row -> row.key.observer()),
+                        column(rows, row -> row.opinion.name()),
+                        column(rows, row -> row.since.toString()),
+                        column(rows, row -> row.evidence),
+                        column(rows, row -> row.falls),
+                        column(rows, row -> Long.toString(row.failedForMillis)));
     }
 
     @Override

@@ -247,8 +247,8 @@ class PostgresView implements StateView {
     }
 
     @Override
-    public List<NodeOpinion> opinionsOn(NodeId node) {
-        return map(tables.opinions().findByNode(node.value()), OpinionRow::toOpinion);
+    public List<NodeOpinion> opinionsOn(Collection<NodeId> nodes) {
+        return map(tables.opinions().findByNodes(toIdArray(nodes)), OpinionRow::toOpinion);
     }
 
     @Override

@@ -147,7 +147,11 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public NodeHealth put(NodeHealth health) {
+    public List<NodeHealth> putHealth(Collection<NodeHealth> verdicts) {
+        return verdicts.stream().map(this::store).toList();
+    }
+
+    private NodeHealth store(NodeHealth health) {
         requireVersion("health of " + health.node(), health(health.node()).map(NodeHealth::version), health.version());
         require(node(health.node()).isPresent(), "node " + health.node() + " does not exist");
         require(
@@ -335,7 +339,11 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public void put(NodeOpinion opinion) {
+    public void putOpinions(Collection<NodeOpinion> opinions) {
+        opinions.forEach(this::store);
+    }
+
+    private void store(NodeOpinion opinion) {
         require(
                 tables().observers.containsKey(opinion.observer()),
                 "observer " + opinion.observer() + " does not exist");

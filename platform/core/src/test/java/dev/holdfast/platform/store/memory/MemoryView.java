@@ -252,9 +252,9 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
-    public List<NodeOpinion> opinionsOn(NodeId node) {
+    public List<NodeOpinion> opinionsOn(Collection<NodeId> nodes) {
         return opinions().stream()
-                .filter(opinion -> opinion.node().equals(node))
+                .filter(opinion -> nodes.contains(opinion.node()))
                 .toList();
     }
 
