@@ -116,6 +116,8 @@ paths:
           - "BACKUP_FAILING"
           - "VERIFICATION_FAILED"
           - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
         description: "Rule ID."
@@ -173,6 +175,8 @@ paths:
           - "BACKUP_FAILING"
           - "VERIFICATION_FAILED"
           - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
         description: "Rule ID."
@@ -275,6 +279,8 @@ paths:
           - "BACKUP_FAILING"
           - "VERIFICATION_FAILED"
           - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
       - name: "cluster"
@@ -2755,7 +2761,7 @@ paths:
       tags:
       - "Deployments"
       summary: "Start a deployment"
-      description: "Deploys a release to all regions of the application. Only one deployment per application runs at a time."
+      description: "Deploys a release to all regions of the application. Supersedes an unfinished deployment. A region that is off is skipped, and catches up before it receives traffic again."
       operationId: "startDeployment"
       parameters:
       - $ref: "#/components/parameters/If-Match"
@@ -3010,7 +3016,7 @@ paths:
       tags:
       - "Deployments"
       summary: "Promote a deployment"
-      description: "Ends the current hold or scale-down delay and grants any pending approval."
+      description: "Ends the current hold, bake or scale-down delay, grants a pending approval, and overrides an inconclusive analysis. The analysis can still fail the release."
       operationId: "promoteDeployment"
       parameters:
       - name: "id"
@@ -3020,6 +3026,13 @@ paths:
           type: "string"
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Deployment ID, returned when the deployment starts."
+      - name: "full"
+        in: "query"
+        description: "Also skips all later holds, approvals, bakes and delays."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -4702,6 +4715,8 @@ paths:
             - "NODE_REJOINED"
             - "SPARES_EXHAUSTED"
             - "SPARES_SUFFICIENT"
+            - "NODE_REQUESTS_FAILING"
+            - "NODE_REQUESTS_CLEARED"
             - "CACHE_PURGED"
             - "ROUTING_CONTROL_CHANGED"
             - "SAFETY_RULE_DECLARED"
@@ -4717,6 +4732,7 @@ paths:
             - "DEPLOYMENT_SUCCEEDED"
             - "DEPLOYMENT_FAILED"
             - "DEPLOYMENT_ABORTED"
+            - "DEPLOYMENT_SUPERSEDED"
             - "INSTANCES_CHANGED"
             - "REGION_FAILED"
             - "REGION_FAILOVER_SKIPPED"
@@ -4899,6 +4915,8 @@ paths:
             - "NODE_REJOINED"
             - "SPARES_EXHAUSTED"
             - "SPARES_SUFFICIENT"
+            - "NODE_REQUESTS_FAILING"
+            - "NODE_REQUESTS_CLEARED"
             - "CACHE_PURGED"
             - "ROUTING_CONTROL_CHANGED"
             - "SAFETY_RULE_DECLARED"
@@ -4914,6 +4932,7 @@ paths:
             - "DEPLOYMENT_SUCCEEDED"
             - "DEPLOYMENT_FAILED"
             - "DEPLOYMENT_ABORTED"
+            - "DEPLOYMENT_SUPERSEDED"
             - "INSTANCES_CHANGED"
             - "REGION_FAILED"
             - "REGION_FAILOVER_SKIPPED"
@@ -8487,6 +8506,8 @@ components:
           - "BACKUP_FAILING"
           - "VERIFICATION_FAILED"
           - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "The ID of the alert rule."
@@ -8530,6 +8551,8 @@ components:
           - "BACKUP_FAILING"
           - "VERIFICATION_FAILED"
           - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "Rule that fired."
@@ -8574,6 +8597,54 @@ components:
             format: "int64"
           description: "IDs of the active silences that match a firing alert."
       description: "An alert as the API and webhooks present it."
+    AnalysisReport:
+      type: "object"
+      properties:
+        result:
+          type: "string"
+          enum:
+          - "PASSED"
+          - "FAILED"
+          - "INCONCLUSIVE"
+          description: "Whether the release may proceed."
+        message:
+          type: "string"
+          description: "The reason for the result. If it is `INCONCLUSIVE`, what is missing."
+        evaluatedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the evaluation. The release is evaluated continuously, but an unchanged result is recorded less often as the phase goes on."
+        current:
+          $ref: "#/components/schemas/AnalysisReportSignals"
+          description: "Signals of the new release."
+        previous:
+          $ref: "#/components/schemas/AnalysisReportSignals"
+          description: "Signals of the previous release. Absent if there is none."
+      description: "The result of comparing a new release with the previous one in a region."
+    AnalysisReportSignals:
+      type: "object"
+      properties:
+        requests:
+          type: "integer"
+          format: "int64"
+          description: "Number of requests that gateways sent to it."
+        errors:
+          type: "integer"
+          format: "int64"
+          description: "Number of those requests with a server error or without a response."
+        medianLatency:
+          type: "string"
+          example: "500ms"
+          description: "Median response time, excluding errors. Absent if there were no such responses."
+        p95Latency:
+          type: "string"
+          example: "500ms"
+          description: "95th percentile of the response time, excluding errors. Absent if there were no such responses."
+        restarts:
+          type: "integer"
+          format: "int32"
+          description: "Number of times that its instances exited or hung."
+      description: "The observations of one release since the deployment started."
     ApplicationScale:
       type: "object"
       properties:
@@ -8605,6 +8676,12 @@ components:
           x-min-duration: "0s"
           x-max-duration: "1h"
           description: "Time allowed for an instance to shut down before it is killed. Defaults to `30s`."
+        unhealthyTimeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1d"
+          description: "Time after which an unhealthy instance is restarted, one instance per region at a time. `0s` disables these restarts. Defaults to `2m`."
       required:
       - "regions"
       description: "The placement and rollout settings of an application."
@@ -8624,13 +8701,13 @@ components:
           additionalProperties:
             type: "string"
           maxProperties: 100
-          description: "Environment variables, which override those of the release. Values are shown as `***`. Defaults to none."
+          description: "Environment variables, which override those of the release. A change takes effect with the next deployment. Values are shown as `***`. Defaults to none."
         scaling:
           $ref: "#/components/schemas/Scaling"
           description: "Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default."
         resources:
           $ref: "#/components/schemas/Resources"
-          description: "Resources per instance, which override those of the release."
+          description: "Resources per instance, which override those of the release. A change takes effect with the next deployment."
       required:
       - "nodes"
       description: "The settings of an application in one region."
@@ -9294,6 +9371,12 @@ components:
         hashKey:
           $ref: "#/components/schemas/HashKey"
           description: "Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address."
+        hashBalanceFactor:
+          type: "integer"
+          format: "int32"
+          minimum: 100
+          maximum: 10000
+          description: "Percentage of its share of the in-flight requests above which `CONSISTENT_HASH` skips a node, such as 150. Skipping breaks session affinity. Defaults to no limit."
         panicThreshold:
           type: "integer"
           format: "int32"
@@ -9334,6 +9417,14 @@ components:
           oneOf:
           - $ref: "#/components/schemas/HashKeyPatch"
           - type: "null"
+        hashBalanceFactor:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          minimum: 100
+          maximum: 10000
+          description: "Percentage of its share of the in-flight requests above which `CONSISTENT_HASH` skips a node, such as 150. Skipping breaks session affinity. Defaults to no limit."
         panicThreshold:
           type:
           - "integer"
@@ -9469,6 +9560,19 @@ components:
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node that the spare replaces, if any."
       description: "The activation of a spare."
+    ClusterSparesFailingNode:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "When the failures were recognized."
+      description: "A node that passes its health check, but whose requests fail."
     ClusterSpec:
       oneOf:
       - $ref: "#/components/schemas/HttpClusterSpec"
@@ -9772,12 +9876,17 @@ components:
           description: "Application ID."
         release:
           $ref: "#/components/schemas/Release"
-          description: "Release to deploy. Set either this or `redeploy`."
+          description: "Release to deploy, with the current environment and resources of the application."
         redeploy:
           type: "string"
           example: "shop-1"
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
-          description: "ID of an earlier deployment whose release is deployed again."
+          description: "ID of an earlier deployment whose release is deployed with the current environment and resources of the application."
+        revertTo:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "ID of an earlier deployment whose release is deployed with the environment and resources that it had."
         rollout:
           $ref: "#/components/schemas/RolloutPlan"
           description: "Rollout plan for this deployment only. Defaults to the application's plan."
@@ -9813,6 +9922,7 @@ components:
           - "SUCCEEDED"
           - "FAILED"
           - "ABORTED"
+          - "SUPERSEDED"
           description: "Overall state. `HALTED` waits for an operator after a region failed; `ROLLING_BACK` is a rollback in progress."
         regions:
           type: "object"
@@ -9847,6 +9957,7 @@ components:
           enum:
           - "WAITING"
           - "DEPLOYING"
+          - "BAKING"
           - "AWAITING_SCALE_DOWN"
           - "DONE"
           - "ROLLING_BACK"
@@ -9859,19 +9970,36 @@ components:
         step:
           type: "integer"
           format: "int32"
-          description: "The current step of the strategy, starting at 0."
+          description: "The current traffic step, or the current batch of a rolling deployment, starting at 0."
         share:
           type: "integer"
           format: "int32"
-          description: "The percentage of the region's traffic on the new release, if the strategy shifts traffic in steps."
+          description: "The percentage of the region's traffic that the new release receives. It differs from the step's share while instances are not ready."
         since:
           type: "string"
           format: "date-time"
-          description: "When the phase or step started."
+          description: "When the phase or step started. `AWAITING_SCALE_DOWN` keeps the start of the bake."
         ready:
           type: "integer"
           format: "int32"
           description: "The highest number of simultaneously ready instances of the new release, or of the previous release during a rollback."
+        catchingUp:
+          type: "boolean"
+          description: "Whether the region was off during the deployment and does not yet run the same release as the others. Its outdated instances receive no traffic, and the deployment can end without it."
+        waitingFor:
+          type: "string"
+          enum:
+          - "ANALYSIS"
+          - "APPROVAL"
+          - "INSTANCES"
+          description: "What the region lacks now that its hold has elapsed; absent while it proceeds."
+        waitingSince:
+          type: "string"
+          format: "date-time"
+          description: "Since when it has lacked that; absent while it proceeds."
+        analysis:
+          $ref: "#/components/schemas/AnalysisReport"
+          description: "The last recorded comparison of the releases; absent until the region starts."
         failure:
           type: "string"
           description: "The reason for a rollback; absent if nothing failed, including when an operator requested it."
@@ -11741,7 +11869,7 @@ components:
         errors:
           type: "integer"
           format: "int64"
-          description: "Cumulative number of attempts with a 5xx status or no response."
+          description: "Cumulative number of attempts with a 5xx status, a gRPC server fault, no response or a broken body."
         totalLatency:
           type: "string"
           example: "500ms"
@@ -12670,6 +12798,8 @@ components:
           - "NODE_REJOINED"
           - "SPARES_EXHAUSTED"
           - "SPARES_SUFFICIENT"
+          - "NODE_REQUESTS_FAILING"
+          - "NODE_REQUESTS_CLEARED"
           - "CACHE_PURGED"
           - "ROUTING_CONTROL_CHANGED"
           - "SAFETY_RULE_DECLARED"
@@ -12685,6 +12815,7 @@ components:
           - "DEPLOYMENT_SUCCEEDED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_ABORTED"
+          - "DEPLOYMENT_SUPERSEDED"
           - "INSTANCES_CHANGED"
           - "REGION_FAILED"
           - "REGION_FAILOVER_SKIPPED"
@@ -12726,6 +12857,16 @@ components:
           type: "string"
           description: "Trace ID of the request that caused the event."
       description: "The representation of a journal event in the API and in webhooks."
+    LatencyHistogram:
+      type: "object"
+      properties:
+        counts:
+          type: "array"
+          items:
+            type: "integer"
+            format: "int64"
+          description: "Number of responses in each bucket. Bucket `i` ends at 2^(i/4) ms. Empty buckets at the end are omitted."
+      description: "The distribution of response times."
     Limits:
       type: "object"
       properties:
@@ -13534,15 +13675,17 @@ components:
         responses:
           type: "integer"
           format: "int64"
-          description: "Cumulative number of completed attempts, including those without a response."
+          description: "Cumulative number of attempts that received response headers, failed, or were abandoned after an unusually long wait."
         errors:
           type: "integer"
           format: "int64"
-          description: "Cumulative number of attempts with a 5xx status or no response."
-        totalLatency:
-          type: "string"
-          example: "500ms"
-          description: "Cumulative response time of all attempts."
+          description: "Cumulative number of those attempts with a 5xx status, a gRPC server fault, no response or a broken body. A stream can become an error long after it was counted in `responses`."
+        latency:
+          $ref: "#/components/schemas/LatencyHistogram"
+          description: "Cumulative distribution of the time to the response headers, or until the attempt was abandoned. An attempt is removed when it becomes an error."
+        ejected:
+          type: "boolean"
+          description: "Whether this gateway has ejected the node."
       description: "The traffic that one gateway has forwarded to one node."
     NodeView:
       type: "object"
@@ -14752,9 +14895,7 @@ components:
           - "operation-in-progress"
           - "operation-not-waiting"
           - "host-in-use"
-          - "region-off"
           - "insufficient-capacity"
-          - "deployment-in-progress"
           - "invalid-deployment-state"
           - "evacuation-in-progress"
           - "invalid-evacuation-state"
@@ -16114,7 +16255,7 @@ components:
           example: "500ms"
           x-min-duration: "0s"
           x-max-duration: "7d"
-          description: "Time that a wave must stay healthy before the next starts. Defaults to `1m`."
+          description: "Time that each wave must serve all its traffic without failing, before the next wave starts or the deployment succeeds. Defaults to `5m`."
         progressDeadline:
           type: "string"
           example: "500ms"
@@ -16690,6 +16831,8 @@ components:
           - "BACKUP_FAILING"
           - "VERIFICATION_FAILED"
           - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "Rule that is silenced. Absent if all rules are."
@@ -16742,6 +16885,8 @@ components:
           - "BACKUP_FAILING"
           - "VERIFICATION_FAILED"
           - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "Rule to silence. All rules by default."
@@ -16999,11 +17144,16 @@ components:
         serving:
           type: "integer"
           format: "int32"
-          description: "Number of nodes that receive traffic, including active spares."
+          description: "Number of nodes that receive traffic and are not `failing`, including active spares."
         shortfall:
           type: "integer"
           format: "int32"
           description: "Number of missing nodes for which no spare is left."
+        failing:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ClusterSparesFailingNode"
+          description: "Nodes that count as unavailable because their requests fail, although they may pass their check."
         active:
           type: "array"
           items:
@@ -17467,6 +17617,12 @@ components:
           maximum: 1000
           minimum: 0
           description: "Maximum number of serving instances below the desired count. Defaults to `0`."
+        minReadyTime:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1d"
+          description: "Time that each batch of a `ROLLING` deployment must stay ready before it replaces old instances. Defaults to `10s`."
         steps:
           type:
           - "array"
@@ -17480,7 +17636,10 @@ components:
           example: "500ms"
           x-min-duration: "0s"
           x-max-duration: "7d"
-          description: "Time that old instances are retained for a fast rollback. Defaults to `10m`."
+          description: "Time after the last step during which old instances are retained for a fast rollback. They are also retained until the bake has ended. Defaults to `10m`."
+        fallbackToNewRelease:
+          type: "boolean"
+          description: "Whether a release without a share receives all traffic when no instance of the previous release is ready, even if it has not been approved. Defaults to `false`."
         analysis:
           $ref: "#/components/schemas/StrategyAnalysis"
           description: "Thresholds for comparing the new release with the previous one."
@@ -17493,19 +17652,44 @@ components:
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Allowed increase of the error rate, in percentage points. Applies from five errors. Defaults to `5`."
+          description: "Allowed increase of the error rate, in percentage points. Defaults to `5`."
         maxSlowdown:
           type: "number"
           format: "double"
           maximum: 1000
           minimum: 1
-          description: "Allowed ratio of mean response times. Increases of up to 50 ms always pass. Defaults to `2`."
+          description: "Allowed ratio of the median response times, and of their 95th percentiles. Increases of up to 50 ms always pass. Defaults to `2`."
+        maxRestarts:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Allowed number of restarts of all new instances in a region. Defaults to `0`."
         minRequests:
           type: "integer"
           format: "int32"
           maximum: 1000000
           minimum: 1
-          description: "Number of responses required before the release is evaluated. Defaults to `20`, after which gateways may eject an instance that returns only errors."
+          description: "Number of responses required before a release can pass. It can fail with fewer. Defaults to `100`."
+        warmUp:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1h"
+          description: "Time after the first response of an instance during which slow responses do not fail the release. Defaults to `20s`."
+        requireTraffic:
+          type: "boolean"
+          description: "Whether a release waits for enough responses. If false, health checks suffice, but errors, slow responses and restarts still fail it. Defaults to `true`."
+        passiveRegions:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          maxItems: 100
+          description: "Regions in which health checks suffice, because they normally receive no traffic. Defaults to none."
       description: "The thresholds at which a release is considered worse than the previous one."
     StrategyStep:
       type: "object"
