@@ -123,6 +123,13 @@ final class NodeTrafficPoller {
                         gateway -> resultFor(gateway, cluster).nodes()));
     }
 
+    /** Returns the gateways whose last poll for the cluster did not succeed. */
+    Set<String> silentGateways(ClusterId cluster) {
+        return gateways.get().keySet().stream()
+                .filter(gateway -> !resultFor(gateway, cluster).succeeded())
+                .collect(Collectors.toSet());
+    }
+
     private PollResult resultFor(String gateway, ClusterId cluster) {
         return results.getOrDefault(new PollKey(gateway, cluster), PollResult.NONE);
     }

@@ -14,11 +14,14 @@ import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Rollout;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -44,6 +47,7 @@ public final class ReleaseMetrics {
      *
      * @param nodes the nodes of the application's cluster
      * @param traffic the current counters by gateway, omitting gateways that did not respond
+     * @param silentGateways the gateways that did not respond
      * @param restarts the current restart counts, omitting nodes whose count is unknown
      */
     public Map<RegionId, ReleaseEvidence> observe(
@@ -51,6 +55,7 @@ public final class ReleaseMetrics {
             Deployment deployment,
             List<Node> nodes,
             Map<String, Map<NodeId, NodeTrafficView>> traffic,
+            Set<String> silentGateways,
             Map<NodeId, Integer> restarts) {
         if (deployment.state().isFinal() || !deploymentStart.equals(Optional.of(deployment.startedAt()))) {
             regions.clear();
@@ -72,6 +77,7 @@ public final class ReleaseMetrics {
                 // The errors and restarts of a lost region are not caused by the release.
                 totals.current.clear();
                 totals.previous.clear();
+                totals.servingGateways.clear();
             }
             evidence.put(
                     region,
@@ -79,7 +85,7 @@ public final class ReleaseMetrics {
                             totals.current.observedAt(now),
                             totals.previous.observedAt(now),
                             totals.history,
-                            !traffic.isEmpty(),
+                            !traffic.isEmpty() && Collections.disjoint(totals.servingGateways, silentGateways),
                             restarts.keySet()));
         });
         return evidence;
@@ -125,11 +131,14 @@ public final class ReleaseMetrics {
         private final Map<NodeId, ReleaseTotals> totalsByNode = new HashMap<>();
         private final Map<NodeId, Integer> lastRestarts = new HashMap<>();
         private final Map<NodeId, Instant> firstResponses = new HashMap<>();
+        private final Set<String> servingGateways = new HashSet<>();
+        private final boolean takenOver;
         private ReleaseStats history = ReleaseStats.EMPTY;
 
         RegionTotals(Deployment deployment, Rollout rollout) {
             this.release = deployment.number();
             this.previousRelease = rollout.previousRelease();
+            this.takenOver = rollout.analysis().isPresent();
             this.warmUp = deployment.plan().strategy().analysis().warmUp();
             rollout.analysis().flatMap(AnalysisReport::previous).ifPresent(this::restorePrevious);
         }
@@ -183,7 +192,13 @@ public final class ReleaseMetrics {
                     ? statsOf(counters, warm).minus(statsOf(before, warm))
                     : statsOf(counters, warm);
             if (isNew) {
-                current.add(now, added);
+                servingGateways.add(gateway);
+                if (takenOver && before == null) {
+                    // These requests may be old, and the previous release has no intervals to compare them with.
+                    current.total = current.total.plus(added);
+                } else {
+                    current.add(now, added);
+                }
             } else if (before == null) {
                 history = history.plus(added);
             } else {

@@ -279,6 +279,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
                                 deployed.newest(),
                                 snapshot.nodes(),
                                 gateways.trafficByGateway(snapshot.cluster()),
+                                gateways.silentGateways(snapshot.cluster()),
                                 restarts))
                         .orElse(Map.of()),
                 kubernetes.observedPods(snapshot.cluster()),

@@ -20,6 +20,7 @@ import dev.holdfast.region.load.RegionTrafficPoller;
 import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -136,9 +137,9 @@ final class RegionMonitor {
 
     /** Returns whether the cluster is an application with an unfinished deployment. */
     boolean isDeploying(ClusterId cluster) {
-        return store.read(view -> view.resources(RegionResources.DEPLOYMENT).stream()
-                .anyMatch(deployment -> deployment.application().equals(cluster)
-                        && !deployment.state().isFinal()));
+        return store.read(view -> Workloads.latestDeployment(view, cluster)
+                .filter(latest -> !latest.state().isFinal())
+                .isPresent());
     }
 
     Observation observe() {

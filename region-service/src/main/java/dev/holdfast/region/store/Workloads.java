@@ -9,6 +9,7 @@ import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -18,8 +19,10 @@ import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Scale;
+import dev.holdfast.region.evacuation.model.Evacuation;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +74,21 @@ public final class Workloads {
                 .filter(pods -> pods.replicas() > 0)
                 .forEach(pods -> counts.merge(pods.region(), pods.replicas(), Integer::sum));
         return counts;
+    }
+
+    /**
+     * Returns the regions from which routing controls keep the application's traffic. Includes a failed region that keeps
+     * the minimum share for the sake of another cluster.
+     */
+    public static Set<RegionId> offRegions(StateView view, ClusterId application) {
+        DisabledRegions disabled = DisabledRegions.of(view.routingControls());
+        Set<RegionId> off = new HashSet<>(disabled.forCluster(application));
+        disabled.shares().forEach((region, share) -> {
+            if (share <= Evacuation.MINIMUM_SHARE) {
+                off.add(region);
+            }
+        });
+        return off;
     }
 
     /** Returns the application's pod sets, ordered by region and release. */

@@ -717,6 +717,7 @@ class EvacuationReconcilerTest {
                             SHOP,
                             1,
                             new Release("1", Optional.empty(), List.of("run"), Map.of(), Optional.empty()),
+                            Map.of(),
                             RolloutPlan.DEFAULT,
                             DeploymentState.RUNNING,
                             Map.of(),

@@ -72,14 +72,9 @@ final class ApplicationService {
         ResponseEntity<ApplicationView> response = save(change, preconditions, id, declared);
         // Only a valid declaration asks for confirmation. A rejection rolls the transaction back.
         Predicate<RegionId> isStopped =
-                region -> before.filter(settings -> runsIn(settings, region)).isPresent() && !runsIn(declared, region);
+                region -> before.filter(settings -> settings.runsIn(region)).isPresent() && !declared.runsIn(region);
         confirmation.require(id, describeStops(change, id, isStopped));
         return response;
-    }
-
-    private static boolean runsIn(ApplicationSpec settings, RegionId region) {
-        ApplicationSpec.RegionSettings regional = settings.regions().get(region);
-        return regional != null && (regional.nodes() > 0 || regional.scaling().isPresent());
     }
 
     private static List<String> describeStops(StateView view, ClusterId id, Predicate<RegionId> isStopped) {

@@ -9,7 +9,6 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -36,6 +35,7 @@ import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +109,8 @@ final class DeploymentService {
                 Optional.empty(),
                 Optional.empty(),
                 Revision.NONE);
-        newest.filter(running -> !running.state().isFinal()).ifPresent(running -> supersede(change, running, started));
+        newest.filter(running -> !running.state().isFinal())
+                .ifPresent(running -> supersede(change, running, started, application.settings()));
         String message = "Started deployment " + started.id() + " of version "
                 + started.release().version() + " to regions "
                 + new TreeSet<>(started.regions().keySet());
@@ -149,8 +150,9 @@ final class DeploymentService {
         return highest + 1;
     }
 
-    private static void supersede(StateChange change, Deployment running, Deployment successor) {
-        Deployment ended = running.supersede(successor.id(), change.now());
+    private static void supersede(
+            StateChange change, Deployment running, Deployment successor, ApplicationSpec settings) {
+        Deployment ended = running.supersede(successor.id(), settings::runsIn, change.now());
         String message =
                 "%s: ended as %s because deployment %s started".formatted(ended.id(), ended.state(), successor.id());
         change.record(JournalEntry.of(ended.state().eventType(), successor.startedBy(), message)
@@ -172,9 +174,7 @@ final class DeploymentService {
 
     /** Without any instance, the release could not be validated. */
     private static void requireInstances(Application application, Violations violations) {
-        boolean needsInstances = application.settings().regions().values().stream()
-                .anyMatch(regional -> regional.nodes() > 0 || regional.scaling().isPresent());
-        if (!needsInstances) {
+        if (application.settings().regions().keySet().stream().noneMatch(application.settings()::runsIn)) {
             violations.add("application", "has 0 nodes in every region; set nodes to at least 1 in one region");
         }
     }
@@ -188,7 +188,7 @@ final class DeploymentService {
         List<Host> hosts = view.resources(RegionResources.HOST);
         List<Instance> all = view.resources(RegionResources.INSTANCE);
         Set<RegionId> regions = new TreeSet<>(settings.regions().keySet());
-        regions.removeAll(DisabledRegions.of(view.routingControls()).forCluster(application.cluster()));
+        regions.removeAll(Workloads.offRegions(view, application.cluster()));
         for (RegionId region : regions) {
             Map<Boolean, Long> instances = all.stream()
                     .filter(instance -> instance.region().equals(region))
@@ -241,24 +241,32 @@ final class DeploymentService {
     }
 
     /**
-     * Each region starts from the last release that had all its traffic. After an unfinished first deployment, that is
-     * the release of its instances.
+     * Includes regions that have been removed but still have instances, so that those are stopped. After an unfinished
+     * first deployment, a region starts from the release of its instances, unless none of them has been ready.
      */
     private static Map<RegionId, Rollout> initialRollouts(
             StateView view, Application application, Optional<Deployment> newest) {
         List<Instance> instances = Workloads.instancesOf(view, application.cluster());
         List<PodSet> pods = Workloads.podSetsOf(view, application.cluster());
+        Map<RegionId, Rollout> before = newest.map(Deployment::regions).orElse(Map.of());
+        Map<RegionId, Rollout> successors = newest.map(
+                        previous -> previous.rolloutsOfSuccessor(application.settings()::runsIn, view.now()))
+                .orElse(Map.of());
+        Set<RegionId> regions = new HashSet<>(application.settings().regions().keySet());
+        regions.addAll(
+                Workloads.runningInstancesByRegion(view, application.cluster()).keySet());
         Map<RegionId, Rollout> rollouts = new HashMap<>();
-        application.settings().regions().keySet().forEach(region -> {
-            Rollout next = newest.flatMap(
-                            previous -> Optional.ofNullable(previous.regions().get(region))
-                                    .map(rollout -> rollout.successor(previous.number(), view.now())))
-                    .orElseGet(() -> Rollout.waiting(Optional.empty(), view.now()));
+        for (RegionId region : regions) {
+            Rollout next = successors.getOrDefault(region, Rollout.waiting(Optional.empty(), view.now()));
+            Rollout last = before.get(region);
+            boolean neverReady =
+                    last != null && last.ready() == 0 && application.settings().runsIn(region);
             rollouts.put(
                     region,
-                    next.withPreviousRelease(
-                            next.previousRelease().or(() -> mostCommonRelease(region, instances, pods))));
-        });
+                    next.previousRelease().isPresent() || neverReady
+                            ? next
+                            : next.withPreviousRelease(mostCommonRelease(region, instances, pods)));
+        }
         return rollouts;
     }
 

@@ -19,40 +19,41 @@ final class CatchUpDecider {
      * Returns the next rollout of the region.
      *
      * @param others the rollouts of the other regions that are on, need instances and are not catching up
+     * @param halted whether the deployment is paused or halted, so that the region must not advance
      */
-    static Rollout decide(RegionRolloutSnapshot region, List<Rollout> others) {
+    static Rollout decide(RegionRolloutSnapshot region, List<Rollout> others, boolean halted) {
         Rollout rollout = region.rollout();
-        if (!rollout.catchingUp()) {
-            // Some region has to examine the release, so the last one is not skipped.
-            boolean skips = region.off() && region.nodes() > 0 && !rollout.hasEnded() && !others.isEmpty();
-            return skips ? follow(skip(rollout, region.now()), others, region.now()) : rollout;
+        // Some region has to examine the release, so the last one is not skipped.
+        boolean skips = region.off() && region.nodes() > 0 && !region.finished() && !others.isEmpty();
+        if (!skips && !rollout.catchingUp()) {
+            return rollout;
         }
         if (rollout.phase() == Phase.WAITING && others.isEmpty()) {
             return rollout.withCatchingUp(false);
         }
-        Rollout next = region.finished() ? rollout : follow(skip(rollout, region.now()), others, region.now());
-        return next.withCatchingUp(!next.hasEnded() || !runsOnly(next.servingRelease(region.release()), region));
+        Rollout next = region.finished() ? rollout : follow(skip(rollout, region.now()), others, halted, region.now());
+        return next.withCatchingUp(
+                skips || !next.hasEnded() || !runsOnly(next.servingRelease(region.release()), region));
     }
 
     private static Rollout skip(Rollout rollout, Instant now) {
-        Rollout skipped = switch (rollout.phase()) {
+        return switch (rollout.phase()) {
             case WAITING, DONE, ROLLED_BACK -> rollout;
             case DEPLOYING, BAKING -> Rollout.waiting(rollout.previousRelease(), now);
             case AWAITING_SCALE_DOWN -> rollout.transitionTo(Phase.DONE, now);
             case ROLLING_BACK -> rollout.transitionTo(Phase.ROLLED_BACK, now);
         };
-        return skipped.withCatchingUp(true);
     }
 
     /** Does not wait for the end of the deployment, because the other regions retain instances for a long time. */
-    private static Rollout follow(Rollout rollout, List<Rollout> others, Instant now) {
+    private static Rollout follow(Rollout rollout, List<Rollout> others, boolean halted, Instant now) {
         if (others.isEmpty() || rollout.phase() == Phase.ROLLED_BACK) {
             return rollout;
         }
         if (others.stream().allMatch(Rollout::hasStartedRollback)) {
             return rollout.transitionTo(Phase.ROLLED_BACK, now);
         }
-        return rollout.phase() == Phase.WAITING && others.stream().allMatch(Rollout::hasBaked)
+        return !halted && rollout.phase() == Phase.WAITING && others.stream().allMatch(Rollout::hasBaked)
                 ? rollout.transitionTo(Phase.DONE, now)
                 : rollout;
     }

@@ -67,7 +67,9 @@ public final class DeploymentDecider {
             RegionRolloutSnapshot region = before.withRollout(decision.next());
             Map<NodeId, Integer> regionWeights = TrafficWeights.compute(
                     region,
-                    others.stream().anyMatch(other -> other.replicas().stream().anyMatch(Replica::isReady)));
+                    others.stream()
+                            .anyMatch(other -> other.replicas().stream()
+                                    .anyMatch(replica -> replica.isReady() && replica.hasWeight())));
             ReplicaDecider.Changes changes =
                     ReplicaDecider.decide(decision.desired(), region.replicas(), regionWeights);
             if (!changes.create().isEmpty()) {
@@ -96,7 +98,8 @@ public final class DeploymentDecider {
                 isHalted(deployment) ? RegionRolloutDecider.decideHalted(region) : RegionRolloutDecider.decide(region);
         Rollout next = CatchUpDecider.decide(
                 region.withRollout(decision.next()),
-                others.stream().map(RegionRolloutSnapshot::rollout).toList());
+                others.stream().map(RegionRolloutSnapshot::rollout).toList(),
+                isHalted(deployment));
         return next.equals(decision.next()) ? decision : RegionRolloutDecider.decideHalted(region.withRollout(next));
     }
 
@@ -161,14 +164,8 @@ public final class DeploymentDecider {
                 rollouts.get(region), "a wave contains a region that is not part of the deployment");
     }
 
-    /**
-     * Returns whether the region is skipped because it was off or needs no instances. It is finally assigned the release
-     * that succeeded elsewhere.
-     */
     private static boolean isSkipped(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        return rollout.phase() == Phase.WAITING
-                && (rollout.catchingUp()
-                        || regionSnapshot(snapshot, id, rollout).nodes() == 0);
+        return rollout.isSkipped(regionSnapshot(snapshot, id, rollout).nodes() > 0);
     }
 
     /** Returns the planned waves, followed by one wave with all regions that the plan does not list. */
@@ -215,6 +212,10 @@ public final class DeploymentDecider {
             return abandoned ? rollBack(next, next.failure().orElse("every region is rolling back"), now) : next;
         }
         boolean succeeded = rollouts.stream().allMatch(rollout -> rollout.phase() == Phase.DONE);
+        if (succeeded && next.state() == DeploymentState.PAUSED) {
+            // The remaining regions have been skipped, and would now receive the release.
+            return next;
+        }
         Phase end = succeeded ? Phase.DONE : Phase.ROLLED_BACK;
         Deployment ended = next.mapRollouts(rollout -> rollout.hasEnded() ? rollout : rollout.transitionTo(end, now));
         if (succeeded) {

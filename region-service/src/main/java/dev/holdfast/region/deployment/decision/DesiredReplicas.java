@@ -42,8 +42,4 @@ record DesiredReplicas(Map<Long, Integer> counts, int maxTotal, int minReady) {
     int countFor(long release) {
         return counts.getOrDefault(release, 0);
     }
-
-    DesiredReplicas withExtraCapacity(int instances) {
-        return new DesiredReplicas(counts, maxTotal + instances, minReady);
-    }
 }

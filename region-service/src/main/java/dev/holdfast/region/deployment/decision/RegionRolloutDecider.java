@@ -81,20 +81,41 @@ final class RegionRolloutDecider {
                 : observed;
     }
 
-    /** Rolls back if the analysis has failed, and otherwise makes the given decision. Records the analysis. */
+    /** Rolls back if the release has failed, and otherwise makes the given decision. Records the analysis. */
     private Decision analyze(Supplier<Decision> otherwise) {
-        Decision decision = analysis.filter(report -> report.result() == Result.FAILED)
-                .map(report -> rollBack(report.message()))
-                .orElseGet(otherwise);
+        Decision decision = analysis.flatMap(this::failure).map(this::rollBack).orElseGet(otherwise);
         boolean records = analysis.filter(report -> !decision.next().equals(rollout) || isDue(report))
                 .isPresent();
-        // A superseded release can be the only one that works, and must not keep its successor from starting.
+        return new Decision(
+                records ? decision.next().withAnalysis(analysis) : decision.next(),
+                withRoomForNewRelease(decision.desired()));
+    }
+
+    private Optional<String> failure(AnalysisReport report) {
+        if (report.result() == Result.FAILED) {
+            return Optional.of(report.message());
+        }
+        // Skipping the region would pass the release on to the next wave.
+        return region.off() && region.hasOnlyNewReleaseFailed()
+                ? Optional.of("most of its instances failed their health checks, and the region was turned off")
+                : Optional.empty();
+    }
+
+    /**
+     * A superseded release can be the only one that works. Its instances must not keep the new release from starting,
+     * and neither must those of a previous release that does not become ready.
+     */
+    private DesiredReplicas withRoomForNewRelease(DesiredReplicas desired) {
         int superseded = Math.toIntExact(region.replicas().stream()
                 .filter(replica -> region.isSuperseded(replica) && !replica.isLost())
                 .count());
-        return new Decision(
-                records ? decision.next().withAnalysis(analysis) : decision.next(),
-                decision.desired().withExtraCapacity(superseded));
+        Map<Long, Integer> counts = new HashMap<>(desired.counts());
+        if (superseded > 0 && region.countLive() < desired.countFor(region.release())) {
+            rollout.previousRelease()
+                    .ifPresent(before ->
+                            counts.computeIfPresent(before, (_, count) -> Math.min(count, region.countReady(before))));
+        }
+        return new DesiredReplicas(counts, desired.maxTotal() + superseded, desired.minReady());
     }
 
     /** The interval grows with the age of the phase, so that a release that waits for days causes few events. */

@@ -67,6 +67,22 @@ public record RegionRolloutSnapshot(
         return live == 0 || 2L * countReady(release) > live;
     }
 
+    /**
+     * Returns whether most instances of the new release have stopped passing their checks, although their hosts report
+     * and the previous release, if it still runs, is ready. A lost region looks different.
+     */
+    boolean hasOnlyNewReleaseFailed() {
+        List<Replica> others = replicas.stream()
+                .filter(replica -> replica.release() != release)
+                .toList();
+        return rollout.ready() > countReady(release)
+                && !isMajorityReady()
+                && replicas.stream()
+                        .filter(replica -> replica.release() == release)
+                        .allMatch(replica -> evidence.reportedNodes().contains(replica.node()))
+                && (others.isEmpty() || others.stream().anyMatch(Replica::isReady));
+    }
+
     /** Returns whether any instance belongs to a release other than {@code number}. */
     boolean hasReleasesOtherThan(long number) {
         return replicas.stream().anyMatch(replica -> replica.release() != number);

@@ -173,7 +173,11 @@ final class ReleaseAnalysis {
 
     private Optional<String> uncertainErrorRate() {
         Proportion errors = current.total().errorRate();
-        double limit = previous.total().errorRate().lowerBound(MARGIN_DEVIATIONS) + errorTolerance();
+        // The history can include an outage that has ended.
+        double usual = Math.min(
+                errorBaseline.errorRate().lowerBound(MARGIN_DEVIATIONS),
+                previous.total().errorRate().upperBound(MARGIN_DEVIATIONS));
+        double limit = usual + errorTolerance();
         return errors.count() == 0 || errors.upperBound(MARGIN_DEVIATIONS) <= limit
                 ? Optional.empty()
                 : Optional.of("%d of %d responses were errors; more are needed to show a rate below %s"
@@ -214,7 +218,7 @@ final class ReleaseAnalysis {
         Predicate<LatencyHistogram> isWithinLimit =
                 latency -> slowerThan(limit, latency).value() <= 1 - quantile.fraction;
         LatencyHistogram warm = current.total().warmLatency();
-        boolean passes = region.rollout().previousRelease().isEmpty()
+        boolean passes = hasNoWorkingPredecessor()
                 || isWithinLimit.test(current.total().latency())
                 || (warm.total() >= Math.min(MIN_WARM_RESPONSES, limits.minRequests()) && isWithinLimit.test(warm));
         if (passes) {
@@ -229,6 +233,12 @@ final class ReleaseAnalysis {
                                 : "more responses after the warm-up are needed"));
     }
 
+    /** A predecessor that merely had no traffic leaves the latency of the release unknown instead. */
+    private boolean hasNoWorkingPredecessor() {
+        return region.rollout().previousRelease().isEmpty()
+                || (latencyBaseline.total() == 0 && (errorBaseline.errors() > 0 || previous.restarts() > 0));
+    }
+
     private Duration latencyLimit(Duration before) {
         long multiplied = (long) (before.toNanos() * limits.maxSlowdown());
         return Duration.ofNanos(
@@ -241,7 +251,7 @@ final class ReleaseAnalysis {
 
     private Optional<String> missingResponses() {
         if (!region.evidence().gatewaysReport()) {
-            return Optional.of("no gateway reports its traffic");
+            return Optional.of("the gateways that serve it do not all report their traffic");
         }
         // A response counts only if its latency is known, or it is an error.
         long responses = current.total().errors() + current.total().latency().total();

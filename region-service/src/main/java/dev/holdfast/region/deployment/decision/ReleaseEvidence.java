@@ -10,7 +10,7 @@ import java.util.Set;
  * @param current the new release
  * @param previous the previous release
  * @param history the requests of the previous release before the deployment started
- * @param gatewaysReport whether at least one gateway responded to the last poll
+ * @param gatewaysReport whether a gateway responded to the last poll, and so did all that have served the new release
  * @param reportedNodes the nodes whose restart count is currently known
  */
 public record ReleaseEvidence(

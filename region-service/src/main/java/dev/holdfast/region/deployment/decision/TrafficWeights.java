@@ -19,15 +19,11 @@ public final class TrafficWeights {
 
     private TrafficWeights() {}
 
-    /** @param otherRegionServes whether a region that is on, and is not catching up, has a ready instance */
+    /** @param otherRegionServes whether a region that is on, and is not catching up, has a serving instance */
     static Map<NodeId, Integer> compute(RegionRolloutSnapshot region, boolean otherRegionServes) {
         Rollout rollout = region.rollout();
         if (rollout.catchingUp()) {
-            Predicate<Replica> isCurrent = replica -> rollout.hasEnded() && isOfServingRelease(replica, region);
-            // An outdated release is better than none.
-            boolean lastResort = !otherRegionServes
-                    && region.replicas().stream().filter(Replica::isReady).noneMatch(isCurrent);
-            return equalWeights(region, replica -> lastResort || isCurrent.test(replica));
+            return catchUpWeights(region, otherRegionServes);
         }
         if (region.shiftsTrafficInSteps() && !rollout.hasEnded()) {
             return splitWeights(region);
@@ -38,6 +34,18 @@ public final class TrafficWeights {
                 replica -> replica.hasWeight()
                         || isOfServingRelease(replica, region)
                         || (rollout.phase() == Rollout.Phase.DEPLOYING && replica.release() == region.release()));
+    }
+
+    private static Map<NodeId, Integer> catchUpWeights(RegionRolloutSnapshot region, boolean otherRegionServes) {
+        Predicate<Replica> isCurrent = replica -> region.rollout().hasEnded() && isOfServingRelease(replica, region);
+        if (otherRegionServes
+                || region.replicas().stream().filter(Replica::isReady).anyMatch(isCurrent)) {
+            return equalWeights(region, isCurrent);
+        }
+        // An outdated release is better than none. A new release that runs beside it may not have been approved.
+        return equalWeights(
+                region,
+                isCurrent.or(replica -> replica.release() != region.release() || !region.shiftsTrafficInSteps()));
     }
 
     /** Returns the percentage of the traffic that these weights send to the new release. */

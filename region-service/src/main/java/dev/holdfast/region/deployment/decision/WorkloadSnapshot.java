@@ -5,7 +5,6 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateView;
@@ -18,12 +17,10 @@ import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.Scaling;
-import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,19 +98,7 @@ public record WorkloadSnapshot(
                     application.withScales(Workloads.scalesOf(view, application.cluster())),
                     newest,
                     releases,
-                    offRegions(view, application.cluster()));
-        }
-
-        /** Includes a failed region that keeps the minimum share for the sake of another cluster. */
-        private static Set<RegionId> offRegions(StateView view, ClusterId application) {
-            DisabledRegions disabled = DisabledRegions.of(view.routingControls());
-            Set<RegionId> off = new HashSet<>(disabled.forCluster(application));
-            disabled.shares().forEach((region, share) -> {
-                if (share <= Evacuation.MINIMUM_SHARE) {
-                    off.add(region);
-                }
-            });
-            return off;
+                    Workloads.offRegions(view, application.cluster()));
         }
 
         boolean runsOnKubernetes(long release) {

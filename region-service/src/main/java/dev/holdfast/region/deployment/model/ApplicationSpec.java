@@ -85,6 +85,12 @@ public record ApplicationSpec(
         return regional == null ? 0 : regional.nodes();
     }
 
+    /** Returns whether the application needs instances in the region. */
+    public boolean runsIn(RegionId region) {
+        RegionSettings regional = regions.get(region);
+        return regional != null && (regional.nodes() > 0 || regional.scaling().isPresent());
+    }
+
     /** Returns the environment and resources that a deployment records for each region. */
     public Map<RegionId, InstanceSettings> instanceSettings() {
         return regions.entrySet().stream()

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -110,11 +111,11 @@ public record Deployment(
      * Ends an unfinished deployment because {@code successor} takes over. A failure or an abort stays on record, and so
      * does the success of a release that only awaits the scale-down of its predecessor.
      */
-    public Deployment supersede(DeploymentId successor, Instant now) {
+    public Deployment supersede(DeploymentId successor, Predicate<RegionId> needsInstances, Instant now) {
         if (failure().isPresent()) {
             return transitionTo(DeploymentState.FAILED, failure(), now);
         }
-        if (regions.values().stream().allMatch(Rollout::hasBaked)) {
+        if (allActiveRegions(needsInstances, Rollout::hasBaked)) {
             return succeed(now);
         }
         return state == DeploymentState.ROLLING_BACK
@@ -138,5 +139,38 @@ public record Deployment(
                         ? Optional.empty()
                         : Optional.of("the analysis was inconclusive in regions " + inconclusive),
                 now);
+    }
+
+    /**
+     * Returns the rollouts with which the next deployment starts. A skipped region starts from the same release as the
+     * others, and one that is still catching up does not serve its outdated release again.
+     */
+    public Map<RegionId, Rollout> rolloutsOfSuccessor(Predicate<RegionId> needsInstances, Instant now) {
+        boolean adoptedEverywhere = allActiveRegions(needsInstances, this::isAdopted);
+        Map<RegionId, Rollout> rollouts = new HashMap<>(regions);
+        rollouts.replaceAll((region, rollout) -> {
+            boolean adopted =
+                    isAdopted(rollout) || (adoptedEverywhere && rollout.isSkipped(needsInstances.test(region)));
+            return Rollout.waiting(adopted ? Optional.of(number) : rollout.previousRelease(), now)
+                    .withCatchingUp(rollout.catchingUp());
+        });
+        return rollouts;
+    }
+
+    /** A release that has not passed its analysis is no baseline while the instances of its predecessor remain. */
+    private boolean isAdopted(Rollout rollout) {
+        boolean passed = rollout.analysis()
+                .filter(report -> report.result() == AnalysisReport.Result.PASSED)
+                .isPresent();
+        return rollout.hasBaked()
+                || (rollout.hasAllTraffic() && (passed || !rollout.shiftsTrafficInSteps(plan.strategy())));
+    }
+
+    private boolean allActiveRegions(Predicate<RegionId> needsInstances, Predicate<Rollout> condition) {
+        List<Rollout> active = regions.entrySet().stream()
+                .filter(region -> !region.getValue().isSkipped(needsInstances.test(region.getKey())))
+                .map(Map.Entry::getValue)
+                .toList();
+        return !active.isEmpty() && active.stream().allMatch(condition);
     }
 }

@@ -92,14 +92,6 @@ public record Rollout(
                 .build();
     }
 
-    /**
-     * Returns the rollout with which the next deployment starts, if this one belongs to {@code release}. A region that is
-     * still catching up does not serve its outdated release again.
-     */
-    public Rollout successor(long release, Instant now) {
-        return waiting(servingRelease(release), now).withCatchingUp(catchingUp);
-    }
-
     /** Returns a copy in the next phase, starting now. */
     public Rollout transitionTo(Phase next, Instant now) {
         return with().phase(next)
@@ -175,6 +167,14 @@ public record Rollout(
     /** Returns whether the new release has all traffic and has completed its bake. */
     public boolean hasBaked() {
         return phase == Phase.AWAITING_SCALE_DOWN || phase == Phase.DONE;
+    }
+
+    /**
+     * Returns whether the region is skipped because it was off or needs no instances. It is finally assigned the release
+     * that succeeded elsewhere.
+     */
+    public boolean isSkipped(boolean needsInstances) {
+        return phase == Phase.WAITING && (catchingUp || !needsInstances);
     }
 
     /** Returns whether the region is returning, or has returned, to the previous release. */

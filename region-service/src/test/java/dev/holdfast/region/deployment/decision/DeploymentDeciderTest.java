@@ -479,14 +479,14 @@ class DeploymentDeciderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"BAKING, SUPERSEDED", "AWAITING_SCALE_DOWN, SUCCEEDED"})
-    void supersededReleaseSucceedsOnlyIfItHasBaked(Phase phase, DeploymentState state) {
+    @CsvSource({"BAKING, SUPERSEDED, 1", "AWAITING_SCALE_DOWN, SUCCEEDED, 2"})
+    void supersededReleaseSucceedsOnlyIfItHasBaked(Phase phase, DeploymentState state, long baseline) {
         RolloutSimulation simulation = new RolloutSimulation(plan(Strategy.Type.BLUE_GREEN), List.of(EU));
         runUntil(simulation, EU, phase);
 
         assertThat(simulation.deployNextRelease(plan(Strategy.Type.ROLLING)).state())
                 .isEqualTo(state);
-        assertThat(simulation.rollout(EU).previousRelease()).hasValue(2L);
+        assertThat(simulation.rollout(EU).previousRelease()).hasValue(baseline);
     }
 
     /** The region returns, and is turned on at once, before, during and after the deployment in the other region. */
@@ -533,6 +533,109 @@ class DeploymentDeciderTest {
             simulation.run(30);
             assertRunsOnly(simulation, US, runs);
         }
+    }
+
+    private static RolloutSimulation inWaves(Strategy.Type type) {
+        return new RolloutSimulation(plan(type, List.of(List.of(EU), List.of(US)), OnFailure.HALT), List.of(EU, US));
+    }
+
+    @Test
+    void releaseThatTakesItsRegionDownDoesNotReachNextWave() {
+        RolloutSimulation simulation = inWaves(Strategy.Type.ROLLING);
+        runUntil(simulation, EU, Phase.BAKING);
+        failAll(simulation, EU, 2);
+        simulation.setOff(EU, true);
+        simulation.run(100);
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.HALTED);
+        assertRunsOnly(simulation, EU, 1);
+        assertRunsOnly(simulation, US, 1);
+    }
+
+    @Test
+    void regionThatIsStillOffFollowsLateFailure() {
+        RolloutSimulation simulation = world(Strategy.Type.BLUE_GREEN, OnFailure.HALT);
+        simulation.setOff(US, true);
+        runUntil(simulation, EU, Phase.AWAITING_SCALE_DOWN);
+        simulation.run(10);
+        assertRunsOnly(simulation, US, 2);
+
+        simulation.injectErrorResponses(2);
+        simulation.run(200);
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.FAILED);
+        assertRunsOnly(simulation, US, 1);
+    }
+
+    @Test
+    void lossOfFinishedRegionDoesNotFailNextWave() {
+        RolloutSimulation simulation = inWaves(Strategy.Type.ROLLING);
+        runUntil(simulation, EU, Phase.DONE);
+        simulation.loseRegion(EU);
+        simulation.run(10);
+        simulation.recoverRegion(EU);
+        simulation.setOff(EU, false);
+        simulation.run(200);
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertRunsOnly(simulation, EU, 2);
+    }
+
+    @Test
+    void pausedDeploymentDoesNotReachRegionThatIsTurnedOff() {
+        RolloutSimulation simulation = inWaves(Strategy.Type.ROLLING);
+        runUntil(simulation, EU, Phase.DONE);
+        simulation.applyAction(DeploymentAction.PAUSE);
+        simulation.setOff(US, true);
+        simulation.run(100);
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.PAUSED);
+        assertThat(simulation.ready(US, 1)).isEqualTo(RolloutSimulation.NODES);
+    }
+
+    @Test
+    void skippedRegionReturnsToSameReleaseAsOthersAfterSupersedingDeploymentFails() {
+        RolloutSimulation simulation = world(Strategy.Type.ROLLING, OnFailure.HALT);
+        simulation.setOff(US, true);
+        runUntil(simulation, EU, Phase.BAKING);
+        simulation.injectErrorResponses(3);
+        simulation.deployNextRelease(plan(Strategy.Type.ROLLING));
+        simulation.run(100);
+
+        assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.FAILED);
+        assertRunsOnly(simulation, EU, 2);
+        assertRunsOnly(simulation, US, 2);
+    }
+
+    @Test
+    void fixStartsAtMinimumCapacityAlthoughPreviousReleaseNoLongerStarts() {
+        RolloutSimulation simulation = new RolloutSimulation(plan(Strategy.Type.ROLLING), List.of(EU));
+        simulation.setCapacity(RolloutSimulation.NODES + 1);
+        runUntil(simulation, EU, Phase.BAKING);
+        simulation.breakRelease(1);
+        simulation.injectErrorResponses(2);
+        runUntil(simulation, EU, Phase.ROLLING_BACK);
+        simulation.run(5);
+
+        simulation.deployNextRelease(plan(Strategy.Type.ROLLING));
+        simulation.run(200);
+
+        assertThat(simulation.deployment().state())
+                .as("%s", simulation.rollout(EU))
+                .isEqualTo(DeploymentState.SUCCEEDED);
+        assertRunsOnly(simulation, EU, 3);
+    }
+
+    @Test
+    void unapprovedReleaseDoesNotKeepOtherRegionFromServing() {
+        RolloutSimulation simulation = new RolloutSimulation(blueGreenWithApproval(false), List.of(EU, US));
+        simulation.setOff(US, true);
+        simulation.run(10);
+        simulation.setOff(US, false);
+        failAll(simulation, EU, 1);
+        simulation.run(2);
+
+        assertThat(simulation.share(US, 1)).isEqualTo(100);
     }
 
     @Test

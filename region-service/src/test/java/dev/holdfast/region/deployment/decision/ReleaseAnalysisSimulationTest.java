@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crosses each strategy with each defect and request rate, with default settings. The first release has 1% errors. */
 class ReleaseAnalysisSimulationTest {
@@ -150,14 +151,20 @@ class ReleaseAnalysisSimulationTest {
         assertThat(finish(simulation).state()).isEqualTo(DeploymentState.SUCCEEDED);
     }
 
-    @Test
-    void outageOfSharedDependencyDoesNotFailCanary() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void outageOfSharedDependencyDoesNotFailCanary(boolean takesOver) {
         RolloutSimulation simulation = start(Strategy.Type.CANARY, USUAL, USUAL, 100, 1);
         simulation.run(130);
         ReleaseBehavior outage = USUAL.withErrorRate(_ -> 0.4).withMedianMillis(_ -> 500);
         List.of(1L, 2L).forEach(release -> simulation.setBehavior(release, outage));
         simulation.run(30);
         List.of(1L, 2L).forEach(release -> simulation.setBehavior(release, USUAL));
+
+        simulation.run(5);
+        if (takesOver) {
+            simulation.replaceController();
+        }
 
         assertThat(finish(simulation).failure()).isEmpty();
         assertThat(simulation.deployment().state()).isEqualTo(DeploymentState.SUCCEEDED);
@@ -182,5 +189,24 @@ class ReleaseAnalysisSimulationTest {
         simulation.setBehavior(1, Defect.ONLY_ERRORS.behavior());
 
         assertThat(finish(simulation).state()).isEqualTo(DeploymentState.SUCCEEDED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fixOfReleaseThatNeverWorkedSucceeds(Strategy.Type type) {
+        ReleaseBehavior fix = USUAL.withMedianMillis(_ -> 200);
+
+        assertThat(finish(start(type, Defect.ONLY_ERRORS.behavior(), fix, 100, 1))
+                        .state())
+                .isEqualTo(DeploymentState.SUCCEEDED);
+    }
+
+    @Test
+    void historyCompletesErrorBaselineOfBlueGreenDeployment() {
+        ReleaseBehavior unreliable = USUAL.withErrorRate(_ -> 0.1);
+
+        assertThat(finish(start(Strategy.Type.BLUE_GREEN, unreliable, unreliable, 1, 1))
+                        .state())
+                .isEqualTo(DeploymentState.SUCCEEDED);
     }
 }

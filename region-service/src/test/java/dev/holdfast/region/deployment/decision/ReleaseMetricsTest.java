@@ -19,9 +19,11 @@ import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,8 @@ class ReleaseMetricsTest {
 
     private final ReleaseMetrics metrics = new ReleaseMetrics();
     private final Deployment deployment = new RolloutSimulation(RolloutPlan.DEFAULT, List.of(NORTH)).deployment();
+
+    private final Set<String> silent = new HashSet<>();
 
     private static Node nodeOf(long release) {
         return new Node(
@@ -62,7 +66,7 @@ class ReleaseMetricsTest {
                                 id -> new NodeTrafficView(
                                         id, true, 0, count, 0, new LatencyHistogram(List.of((long) count)))))));
         return requireNonNull(
-                metrics.observe(Instant.ofEpochSecond(second), deployment, List.of(OLD, NEW), traffic, restarts)
+                metrics.observe(Instant.ofEpochSecond(second), deployment, List.of(OLD, NEW), traffic, silent, restarts)
                         .get(NORTH));
     }
 
@@ -110,5 +114,17 @@ class ReleaseMetricsTest {
         assertThat(evidence.previous().restarts()).isEqualTo(1);
         assertThat(evidence.current().restarts()).isEqualTo(2);
         assertThat(evidence.reportedNodes()).isEmpty();
+    }
+
+    @Test
+    void evidenceIsIncompleteOnlyWhileGatewayThatServedReleaseIsSilent() {
+        observe(0, Map.of("serving", 100, "idle", 0), Map.of());
+        silent.add("idle");
+        assertThat(observe(1, Map.of("serving", 100), Map.of()).gatewaysReport())
+                .isTrue();
+
+        silent.clear();
+        silent.add("serving");
+        assertThat(observe(2, Map.of("idle", 0), Map.of()).gatewaysReport()).isFalse();
     }
 }

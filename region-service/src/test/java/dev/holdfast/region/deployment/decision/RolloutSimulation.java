@@ -62,6 +62,7 @@ final class RolloutSimulation {
     private Deployment deployment;
     private Instant now = Instant.EPOCH;
     private int createdCount;
+    private int capacity = Integer.MAX_VALUE;
 
     /** An instance, with the counters that the gateway and its host report. */
     private final class SimulatedInstance {
@@ -188,19 +189,24 @@ final class RolloutSimulation {
     /** Starts the deployment of the next release, and returns the one that it supersedes. */
     Deployment deployNextRelease(RolloutPlan plan) {
         Deployment before = deployment;
-        deployment = before.mapRollouts(rollout -> rollout.successor(before.number(), now))
+        deployment = before.withRegions(before.rolloutsOfSuccessor(_ -> true, now))
                 .with()
                 .number(before.number() + 1)
                 .plan(plan)
                 .startedAt(now)
                 .build()
                 .transitionTo(DeploymentState.RUNNING, Optional.empty(), now);
-        return before.state().isFinal() ? before : before.supersede(deployment.id(), now);
+        return before.state().isFinal() ? before : before.supersede(deployment.id(), _ -> true, now);
     }
 
     /** Sets the desired instance count of the region, which must be at most {@link #NODES}. */
     void setDesiredNodes(RegionId region, int nodes) {
         desired.put(region, nodes);
+    }
+
+    /** Limits the number of instances in each region. */
+    void setCapacity(int instances) {
+        capacity = instances;
     }
 
     void setBehavior(long release, ReleaseBehavior behavior) {
@@ -332,8 +338,12 @@ final class RolloutSimulation {
         decision.remove().forEach(instances::remove);
         new TreeMap<>(decision.create())
                 .forEach((region, counts) -> new TreeMap<>(counts)
-                        .forEach((release, count) ->
-                                IntStream.range(0, count).forEach(_ -> new SimulatedInstance(region, release))));
+                        .forEach((release, count) -> IntStream.range(
+                                        0,
+                                        Math.min(
+                                                count,
+                                                capacity - instancesIn(region).size()))
+                                .forEach(_ -> new SimulatedInstance(region, release))));
         desired.keySet().forEach(this::checkInvariants);
     }
 
@@ -373,7 +383,7 @@ final class RolloutSimulation {
         });
         List<Node> nodes =
                 instances.values().stream().map(instance -> instance.node).toList();
-        return metrics.observe(now, deployment, nodes, Map.of("gateway", traffic), restarts);
+        return metrics.observe(now, deployment, nodes, Map.of("gateway", traffic), Set.of(), restarts);
     }
 
     private void checkRemovals(RegionId region, int nodes, List<NodeId> removed) {
