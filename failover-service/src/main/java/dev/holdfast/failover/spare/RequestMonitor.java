@@ -35,6 +35,9 @@ final class RequestMonitor {
 
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
+    /** One ejection, however long, must not suffice to replace a node that may have recovered meanwhile. */
+    private static final int MAX_SAMPLES_PER_EJECTION = 5;
+
     private final Supplier<Map<String, GatewayTrafficApi>> gateways;
     private final Executor executor;
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
@@ -45,6 +48,7 @@ final class RequestMonitor {
 
     private final Map<String, Map<NodeId, NodeTrafficView>> previous = new HashMap<>();
     private Map<NodeId, RequestHistory> histories = Map.of();
+    private Map<NodeId, Integer> intervalsOnlyEjected = Map.of();
     private Set<NodeId> routed = Set.of();
     private Instant nextSample = Instant.MIN;
 
@@ -134,20 +138,25 @@ final class RequestMonitor {
                 .map(Node::id)
                 .collect(Collectors.toSet());
         Map<NodeId, RequestHistory> updated = new HashMap<>();
+        Map<NodeId, Integer> runs = new HashMap<>();
         for (Node node : cluster.nodes()) {
             NodeId id = node.id();
             // What a node did while it was unhealthy or an inactive spare says little about it in service.
             if (routed.contains(id) == nowRouted.contains(id)) {
                 RequestHistory history = histories.getOrDefault(id, RequestHistory.EMPTY);
                 List<Traffic> byGateway = traffic.get(id);
+                boolean onlyEjected = byGateway != null && byGateway.stream().allMatch(each -> each.responses() == 0);
+                int run = onlyEjected ? intervalsOnlyEjected.getOrDefault(id, 0) + 1 : 0;
+                runs.put(id, run);
                 updated.put(
                         id,
-                        byGateway == null
+                        byGateway == null || run > MAX_SAMPLES_PER_EJECTION
                                 ? history
                                 : history.with(new RequestHistory.Sample(now, hasFailed(byGateway, failurePercent))));
             }
         }
         routed = nowRouted;
+        intervalsOnlyEjected = runs;
         histories = Map.copyOf(updated);
     }
 

@@ -170,7 +170,7 @@ class FailingRequestsTest {
     }
 
     @Test
-    void replacesNodeThatMostGatewaysKeepEjected() {
+    void replacesNodeThatMostGatewaysEjectRepeatedly() {
         FakeGateway other = new FakeGateway();
         gateways.put("other", other);
         gateway.ejected.add(A);
@@ -178,7 +178,14 @@ class FailingRequestsTest {
         assertThat(events()).isEmpty();
 
         other.ejected.add(A);
-        run(24);
+        run(60);
+        assertThat(events()).as("after one long ejection").isEmpty();
+
+        List.of(gateway, other).forEach(each -> each.ejected.clear());
+        fail(A);
+        run(2);
+        List.of(gateway, other).forEach(each -> each.ejected.add(A));
+        run(12);
         assertThat(active()).containsExactly(S);
     }
 
