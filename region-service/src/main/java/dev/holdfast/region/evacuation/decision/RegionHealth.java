@@ -172,13 +172,17 @@ public record RegionHealth(
     /** Returns whether enough clusters return errors in this region and not in the others. */
     private static boolean haveClustersErrors(
             RegionId region, List<ClusterInRegion> clusters, TrafficRates traffic, Thresholds thresholds) {
-        long failing = clusters.stream()
+        List<RegionResponseRates> measured = clusters.stream()
                 .map(cluster -> RegionResponseRates.of(region, cluster.id(), traffic))
-                .filter(rates -> rates.own().perSecond() >= MIN_CLUSTER_REQUESTS_PER_SECOND
-                        && thresholds.isFailing(rates.own())
-                        && thresholds.isAcceptable(rates.others()))
+                .filter(rates -> rates.own().perSecond() >= MIN_CLUSTER_REQUESTS_PER_SECOND)
+                .toList();
+        long failing = measured.stream()
+                .filter(rates -> thresholds.isFailing(rates.own()) && thresholds.isAcceptable(rates.others()))
                 .count();
-        return failing >= clusterThreshold(clusters.size(), thresholds);
+        // Databases and idle clusters have no error rate, so they are no evidence that the region works.
+        return failing
+                >= Math.max(
+                        Math.min(clusters.size(), MIN_FAILING_CLUSTERS), clusterThreshold(measured.size(), thresholds));
     }
 
     /** A node that is still starting and has never synchronized does not count as lost. */

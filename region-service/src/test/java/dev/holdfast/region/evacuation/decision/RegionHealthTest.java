@@ -179,6 +179,22 @@ class RegionHealthTest {
     }
 
     @Test
+    void clustersWithoutTrafficDoNotHideErrorsOfAllOthers() {
+        TrafficRates traffic = new TrafficRates(
+                Map.of(SHOP, rates(10, 100, 0), BLOG, rates(10, 100, 0)), Map.of(), TrafficRates.Coverage.COMPLETE);
+
+        assertThat(health(
+                                traffic,
+                                inEu("shop", 2, 0),
+                                inEu("blog", 2, 0),
+                                inEu("mail", 1, 0),
+                                inEu("pay", 1, 0),
+                                inEu("wiki", 1, 0))
+                        .isHealthy())
+                .isFalse();
+    }
+
+    @Test
     void errorsOfRegionalGatewayFailRegion() {
         TrafficRates traffic = new TrafficRates(
                 Map.of(SHOP, rates(10, 0, 0), BLOG, rates(10, 0, 0)),
