@@ -241,14 +241,17 @@ class DeploymentCommandsTest {
     void abortSucceedsWhenTrafficHasReturned(String arguments) {
         history(deployment(4, "HALTED", "ROLLING_BACK 0 'failure': 'x'", "BAKING 100"), deployment(3, "SUCCEEDED"));
         String returning = deployment(4, "ROLLING_BACK", "ROLLING_BACK 0", "ROLLING_BACK 50");
+        String noneReady = deployment(4, "ROLLING_BACK", "ROLLING_BACK 0", "ROLLING_BACK 0")
+                .replace("'ready': 1", "'ready': 0");
         cli.on(START + "/shop-4/abort", 202, returning)
                 .on(POLL, returning)
+                .on(POLL, noneReady)
                 .on(POLL, deployment(4, "ROLLING_BACK", "ROLLING_BACK 0", "ROLLING_BACK 0"));
 
         cli.run("rollout " + arguments).assertExit(ExitCode.OK);
 
         assertThat(writes()).containsExactly(START + "/shop-4/abort {}");
-        assertThat(cli.targets()).endsWith(POLL, POLL);
+        assertThat(cli.targets()).endsWith(POLL, POLL, POLL);
     }
 
     @Test

@@ -50,11 +50,18 @@ public final class DeploymentProgress {
                 && regions.valueStream()
                         .filter(region -> !region.path("catchingUp").asBoolean(false)) // It follows the other regions.
                         .allMatch(region ->
-                                isRollback(region) && !(hasTraffic(region) && region.hasNonNull("previousRelease")));
+                                isRollback(region) && (hasReturned(region) || !region.hasNonNull("previousRelease")));
     }
 
     private static boolean isRollback(JsonNode region) {
         return List.of("ROLLING_BACK", "ROLLED_BACK").contains(text(region, "phase"));
+    }
+
+    /** The share is also 0 while no instance of either release is ready. */
+    private static boolean hasReturned(JsonNode region) {
+        boolean awaitsInstances = text(region, "phase").equals("ROLLING_BACK")
+                && text(region, "ready").equals("0");
+        return !hasTraffic(region) && !awaitsInstances;
     }
 
     private static boolean hasTraffic(JsonNode region) {
