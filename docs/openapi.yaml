@@ -4735,6 +4735,7 @@ paths:
             - "DEPLOYMENT_SUPERSEDED"
             - "INSTANCES_CHANGED"
             - "REGION_FAILED"
+            - "CLUSTER_FAILED_IN_REGION"
             - "REGION_FAILOVER_SKIPPED"
             - "EVACUATION_STARTED"
             - "EVACUATION_CHANGED"
@@ -4935,6 +4936,7 @@ paths:
             - "DEPLOYMENT_SUPERSEDED"
             - "INSTANCES_CHANGED"
             - "REGION_FAILED"
+            - "CLUSTER_FAILED_IN_REGION"
             - "REGION_FAILOVER_SKIPPED"
             - "EVACUATION_STARTED"
             - "EVACUATION_CHANGED"
@@ -12818,6 +12820,7 @@ components:
           - "DEPLOYMENT_SUPERSEDED"
           - "INSTANCES_CHANGED"
           - "REGION_FAILED"
+          - "CLUSTER_FAILED_IN_REGION"
           - "REGION_FAILOVER_SKIPPED"
           - "EVACUATION_STARTED"
           - "EVACUATION_CHANGED"
@@ -13675,14 +13678,14 @@ components:
         responses:
           type: "integer"
           format: "int64"
-          description: "Cumulative number of attempts that received response headers, failed, or were abandoned after an unusually long wait."
+          description: "Cumulative number of attempts that received response headers or failed."
         errors:
           type: "integer"
           format: "int64"
           description: "Cumulative number of those attempts with a 5xx status, a gRPC server fault, no response or a broken body. A stream can become an error long after it was counted in `responses`."
         latency:
           $ref: "#/components/schemas/LatencyHistogram"
-          description: "Cumulative distribution of the time to the response headers, or until the attempt was abandoned. An attempt is removed when it becomes an error."
+          description: "Cumulative distribution of the time to the response headers. An attempt is removed when it becomes an error. It also includes attempts that were abandoned after an unusually long wait, which are not in `responses`."
         ejected:
           type: "boolean"
           description: "Whether this gateway has ejected the node."

@@ -109,7 +109,7 @@ class NodeStatisticsIT {
 
         sendAndDisconnect(GET);
 
-        gateway.awaitCounts(node.name(), 1, 0, 1);
+        gateway.awaitCounts(node.name(), 0, 0, 1);
         assertThat(gateway.trafficOf(node.name()).latency().countSlowerThan(Duration.ofMillis(5)))
                 .isOne();
     }
@@ -153,7 +153,7 @@ class NodeStatisticsIT {
 
         assertThat(gateway.get("/").body()).startsWith(other.name());
 
-        gateway.awaitCounts(node.name(), 1, 0, 1);
+        gateway.awaitCounts(node.name(), 0, 0, 1);
         gateway.awaitCounts(other.name(), 1, 0, 1);
     }
 
@@ -168,7 +168,7 @@ class NodeStatisticsIT {
             await().until(() -> gateway.trafficOf(other.name()).errors() == 1);
         }
 
-        gateway.awaitCounts(node.name(), 1, 0, 1);
+        gateway.awaitCounts(node.name(), 0, 0, 1);
         gateway.awaitCounts(other.name(), 1, 1, 0);
     }
 

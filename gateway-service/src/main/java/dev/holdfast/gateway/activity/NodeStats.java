@@ -91,6 +91,11 @@ public final class NodeStats implements NodeLoad {
         updateErrorRate(error);
     }
 
+    /** Records the wait of an attempt that was abandoned without a response. */
+    public void recordAbandoned(long nanos) {
+        latencyBuckets.incrementAndGet(LatencyHistogram.bucketOf(nanos));
+    }
+
     /** Turns a response that was recorded with this latency into an error, because its body or trailers failed. */
     public void recordLateError(long nanos) {
         latencyBuckets.decrementAndGet(LatencyHistogram.bucketOf(nanos));

@@ -85,6 +85,7 @@ final class Attempt implements ResponseHandler.Listener {
     private enum Counted {
         NOT_YET,
         AS_RESPONSE,
+        AS_ABANDONED,
         AS_ERROR
     }
 
@@ -249,6 +250,14 @@ final class Attempt implements ResponseHandler.Listener {
         } else if (error && counted == Counted.AS_RESPONSE) {
             counted = Counted.AS_ERROR;
             nodeStats.recordLateError(countedNanos);
+        }
+    }
+
+    /** Adds the wait to the node's response times, unless the attempt has been counted. It is not a response. */
+    synchronized void countAbandoned(long waitedNanos) {
+        if (counted == Counted.NOT_YET) {
+            counted = Counted.AS_ABANDONED;
+            nodeStats.recordAbandoned(waitedNanos);
         }
     }
 

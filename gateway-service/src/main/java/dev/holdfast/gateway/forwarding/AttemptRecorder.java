@@ -171,9 +171,11 @@ public final class AttemptRecorder {
             stats.markResponded(now);
         }
         long waited = now - request.nodeWaitStart(attempt);
-        if (failure.isNodeFailure() || failure == AttemptFailure.OVERSIZED_HEAD) {
+        if (failure == AttemptFailure.HEDGED) {
             // An attempt that lost to a hedge has not failed. It would have taken at least this long.
-            attempt.count(waited, failure != AttemptFailure.HEDGED);
+            attempt.countAbandoned(waited);
+        } else if (failure.isNodeFailure() || failure == AttemptFailure.OVERSIZED_HEAD) {
+            attempt.count(waited, true);
         }
         if (!failure.isNodeFailure()) {
             return;
@@ -222,7 +224,7 @@ public final class AttemptRecorder {
         }
         // Compared with the cluster, because the node's own estimate soon equals the time that clients wait.
         if (waited > request.meanLatency().toNanos()) {
-            attempt.count(waited, false);
+            attempt.countAbandoned(waited);
         }
     }
 }

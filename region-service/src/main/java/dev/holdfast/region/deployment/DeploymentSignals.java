@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Derives the signals of the deployment alerts from the latest deployment of an application. */
 final class DeploymentSignals {
 
-    /** Ends the alert if nobody deploys again, but lets a failure at night be seen on the next day. */
+    /** Ends the alert if no deployment follows, but lets a failure at night be seen on the next day. */
     private static final Duration FAILURE_RETENTION = Duration.ofHours(24);
 
     private DeploymentSignals() {}

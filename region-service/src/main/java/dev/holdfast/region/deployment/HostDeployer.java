@@ -132,7 +132,7 @@ final class HostDeployer {
             DesiredInstances desired, Map<NodeId, Integer> restarts, HostState host, HostApi agent) {
         Map<NodeId, InstanceReport> reports = new HashMap<>();
         agent.instances().forEach(report -> reports.put(report.id(), report));
-        // The agent remembers terminated instances, and thus the ports that were tried in vain.
+        // The agent remembers terminated instances, and thus the ports that were found occupied.
         host.occupiedPorts = reports.values().stream()
                 .flatMap(report -> report.port().stream())
                 .filter(port -> port.state() == PortState.OCCUPIED)

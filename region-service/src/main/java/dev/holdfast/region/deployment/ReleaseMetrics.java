@@ -179,7 +179,7 @@ public final class ReleaseMetrics {
 
         private void addRequests(Instant now, String gateway, NodeTrafficView counters, boolean isNew) {
             NodeTrafficView before = lastCounters.put(new CounterKey(gateway, counters.node()), counters);
-            if (counters.responses() == 0 || counters.equals(before)) {
+            if (counters.responses() + counters.latency().total() == 0 || counters.equals(before)) {
                 return;
             }
             // A counter that has decreased indicates a gateway restart.

@@ -12,12 +12,12 @@ import dev.holdfast.model.traffic.LatencyHistogram;
  * @param node node ID
  * @param takesTraffic whether the routing table allows new requests to the node
  * @param inFlight number of in-flight requests and open connections
- * @param responses cumulative number of attempts that received response headers, failed, or were abandoned after an
- *     unusually long wait
+ * @param responses cumulative number of attempts that received response headers or failed
  * @param errors cumulative number of those attempts with a 5xx status, a gRPC server fault, no response or a broken
  *     body. A stream can become an error long after it was counted in {@code responses}.
- * @param latency cumulative distribution of the time to the response headers, or until the attempt was abandoned.
- *     An attempt is removed when it becomes an error.
+ * @param latency cumulative distribution of the time to the response headers. An attempt is removed when it becomes an
+ *     error. It also includes attempts that were abandoned after an unusually long wait, which are not in
+ *     {@code responses}.
  * @param ejected whether this gateway has ejected the node
  */
 public record NodeTrafficView(

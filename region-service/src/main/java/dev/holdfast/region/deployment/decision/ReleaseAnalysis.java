@@ -171,16 +171,17 @@ final class ReleaseAnalysis {
                                 percent(limit)));
     }
 
+    /** Abandoned requests do not fail a release, because a cold instance causes them too. They are no success either. */
     private Optional<String> uncertainErrorRate() {
-        Proportion errors = current.total().errorRate();
+        Proportion errors = current.total().unsuccessfulRate();
         // The history can include an outage that has ended.
         double usual = Math.min(
-                errorBaseline.errorRate().lowerBound(MARGIN_DEVIATIONS),
-                previous.total().errorRate().upperBound(MARGIN_DEVIATIONS));
+                errorBaseline.unsuccessfulRate().lowerBound(MARGIN_DEVIATIONS),
+                previous.total().unsuccessfulRate().upperBound(MARGIN_DEVIATIONS));
         double limit = usual + errorTolerance();
         return errors.count() == 0 || errors.upperBound(MARGIN_DEVIATIONS) <= limit
                 ? Optional.empty()
-                : Optional.of("%d of %d responses were errors; more are needed to show a rate below %s"
+                : Optional.of("%d of %d requests failed or were abandoned; more are needed to show a rate below %s"
                         .formatted(errors.count(), errors.sampleSize(), percent(limit)));
     }
 
@@ -254,7 +255,9 @@ final class ReleaseAnalysis {
             return Optional.of("the gateways that serve it do not all report their traffic");
         }
         // A response counts only if its latency is known, or it is an error.
-        long responses = current.total().errors() + current.total().latency().total();
+        long responses = Math.min(
+                current.total().requests(),
+                current.total().errors() + current.total().latency().total());
         return responses >= limits.minRequests()
                 ? Optional.empty()
                 : Optional.of(("it has served %d of the required %d requests; send traffic, promote it, "

@@ -6,7 +6,8 @@ import dev.holdfast.model.traffic.LatencyHistogram;
  * The requests of one release during some period, as counted by the gateways.
  *
  * @param errors requests with a server error or without a response
- * @param latency the response times of the other requests
+ * @param latency the response times of the other requests, and the waits of abandoned attempts, which are not in
+ *     {@code requests}
  * @param warmLatency the part of {@code latency} from instances that had completed their warm-up
  */
 public record ReleaseStats(long requests, long errors, LatencyHistogram latency, LatencyHistogram warmLatency) {
@@ -31,5 +32,11 @@ public record ReleaseStats(long requests, long errors, LatencyHistogram latency,
 
     Proportion errorRate() {
         return new Proportion(errors, requests);
+    }
+
+    /** Returns the proportion of all attempts that failed or were abandoned. */
+    Proportion unsuccessfulRate() {
+        long abandoned = Math.max(0, latency.total() + errors - requests);
+        return new Proportion(errors + abandoned, requests + abandoned);
     }
 }
