@@ -340,7 +340,7 @@ class RegionalDeploymentIT {
     @Test
     void lostRegionNeverServesReleaseThatWasReplacedMeanwhile() throws Exception {
         quickstart.killRegion("west");
-        deployments.awaitEvacuation("west", "EVACUATED");
+        deployments.awaitField("/api/v1/routing-controls/west", "state", "OFF");
         try (OpenLoopLoad load = startLightLoad()) {
             String fix = deploy("fix", "{\"bakeTime\": \"1s\", \"strategy\": {\"minReadyTime\": \"1s\"}}");
             JsonNode succeeded = deployments.awaitState(fix, "SUCCEEDED");
