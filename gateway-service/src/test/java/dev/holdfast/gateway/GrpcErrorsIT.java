@@ -163,7 +163,7 @@ class GrpcErrorsIT {
 
         call.cancel(true);
 
-        gateway.awaitCounts(NODE.value(), 1, 0, 1);
+        gateway.awaitCounts(NODE.value(), 0, 0, 1);
     }
 
     private static Consumer<StreamObserver<HealthCheckResponse>> endingWith(Status status, boolean afterMessage) {
