@@ -154,9 +154,21 @@ class AlertEvaluationTest {
     void nodeThatStaysDownAfterItsRegionRecoversFires() {
         List<Node> west = world.declare("web", Collections.nCopies(20, "west"));
         fail(west, 60);
-        recover(west.subList(1, 20), 60);
+        recover(west.subList(1, 20), 100);
 
         assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN);
+    }
+
+    @Test
+    void lastNodesOfRecoveringRegionGiveNoAlertsOfTheirOwn() {
+        List<Node> west = world.declare("web", Collections.nCopies(100, "west"));
+        fail(west, 60);
+        recover(west.subList(0, 95), 50);
+        recover(west.subList(95, 99), 70);
+        recover(west.subList(99, 100), 20);
+
+        assertThat(world.firing()).isEmpty();
+        assertThat(world.resolved()).extracting(Alert::rule).containsExactly(AlertType.REGION_DOWN);
     }
 
     @Test

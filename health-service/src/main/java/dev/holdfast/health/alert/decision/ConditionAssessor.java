@@ -17,6 +17,7 @@ import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.Redundancy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,6 +40,9 @@ public final class ConditionAssessor {
 
     /** A region with a larger share of down nodes is partly down: it may still be failing, or not have recovered yet. */
     private static final int PARTIAL_PERCENT = 10;
+
+    /** A node that fails a check while it recovers must pass for twice as long, so the last ones return far apart. */
+    private static final Duration RECOVERY_GAP = Duration.ofMinutes(1);
 
     private static final AlertKey NO_QUORUM = new AlertKey(AlertType.NO_OBSERVER_QUORUM, Map.of());
 
@@ -124,17 +128,21 @@ public final class ConditionAssessor {
     private void assessRegions() {
         Map<RegionId, Integer> total = new HashMap<>();
         Map<RegionId, Integer> down = new HashMap<>();
+        Set<RegionId> recovering = new HashSet<>();
         for (ClusterSnapshot snapshot : cluster.clusters().values()) {
             for (Node node : monitoredNodes(snapshot)) {
                 total.merge(node.region(), 1, Integer::sum);
                 down.merge(node.region(), isDown(snapshot, node) ? 1 : 0, Integer::sum);
+                if (hasJustRecovered(snapshot, node)) {
+                    recovering.add(node.region());
+                }
             }
         }
         total.forEach((region, count) -> {
             AlertKey key = regionDown(region);
             int failed = down.getOrDefault(region, 0);
             long percent = 100L * failed / count;
-            if (percent > PARTIAL_PERCENT) {
+            if (percent > PARTIAL_PERCENT || (failed > 0 && recovering.contains(region) && isFiring(key))) {
                 partial.add(key);
             }
             signals.add(new Signal(
@@ -187,8 +195,7 @@ public final class ConditionAssessor {
             return Optional.of("Cluster %s cannot serve requests; %s.".formatted(id, describeIdleNodes(snapshot)));
         }
         // Without routes, disabling every node starts no alert, but disabling the failed ones does not end the outage.
-        if ((snapshot.unavailable() || snapshot.lacksServingNode())
-                && (!down.isEmpty() || alerts.firing().stream().map(Alert::key).anyMatch(key::equals))) {
+        if ((snapshot.unavailable() || snapshot.lacksServingNode()) && (!down.isEmpty() || isFiring(key))) {
             return Optional.of("Cluster %s cannot serve requests; %d of its %d nodes are down."
                     .formatted(id, down.size(), snapshot.nodes().size()));
         }
@@ -286,6 +293,17 @@ public final class ConditionAssessor {
     /** Uses the last decision, so that losing the observers' quorum resolves nothing. */
     private static boolean isDown(ClusterSnapshot snapshot, Node node) {
         return snapshot.healthOf(node.id()).filter(NodeHealth::routable).isEmpty();
+    }
+
+    private boolean hasJustRecovered(ClusterSnapshot snapshot, Node node) {
+        return snapshot.healthOf(node.id())
+                .filter(health -> health.status() == HealthStatus.HEALTHY)
+                .filter(health -> health.since().plus(RECOVERY_GAP).isAfter(alerts.now()))
+                .isPresent();
+    }
+
+    private boolean isFiring(AlertKey key) {
+        return alerts.firing().stream().map(Alert::key).anyMatch(key::equals);
     }
 
     private static AlertKey regionDown(RegionId region) {
