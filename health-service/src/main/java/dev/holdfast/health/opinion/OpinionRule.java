@@ -20,7 +20,8 @@ import java.util.Optional;
  * <p><b>Flapping.</b> A failure within {@link #STABLE_INTERVALS} intervals of a recovery doubles the recovery time, up
  * to {@link #MAX_RISE_INTERVALS} intervals. Each {@link #STABLE_INTERVALS} intervals of continuous success undo one
  * doubling. This covers what more checks cannot: a node that alternates between healthy and failing for seconds at a
- * time.
+ * time. Each doubling also halves the check rate during recovery, down to the normal rate. Otherwise, checks that fail
+ * because they overload a returning region, or the observer, would prolong that overload.
  */
 public final class OpinionRule {
 
@@ -101,7 +102,8 @@ public final class OpinionRule {
         if (!state.hasOpinion(Opinion.DOWN)) {
             return check.interval();
         }
-        Duration recoveryInterval = check.effectiveFastInterval().dividedBy(RECOVERY_RATE_FACTOR);
+        int rateFactor = Math.max(1, RECOVERY_RATE_FACTOR >> state.flapPenalty());
+        Duration recoveryInterval = check.effectiveFastInterval().dividedBy(rateFactor);
         return recoveryInterval.compareTo(MIN_INTERVAL) > 0 ? recoveryInterval : MIN_INTERVAL;
     }
 

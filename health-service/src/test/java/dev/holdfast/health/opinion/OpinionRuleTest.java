@@ -162,6 +162,17 @@ class OpinionRuleTest {
     }
 
     @Example
+    void longerRecoveryTakesNoMoreChecksUntilNormalRateIsReached() {
+        Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS).recordCheck(ProbeOutcome.REFUSED, 3);
+
+        for (int millis : List.of(125, 250, 500, 1_000, 1_000)) {
+            checks.recordCheck(ProbeOutcome.SUCCESS);
+            assertThat(OpinionRule.nextInterval(checks.state, CHECK)).isEqualTo(Duration.ofMillis(millis));
+            checks.recordCheck(ProbeOutcome.TIMEOUT);
+        }
+    }
+
+    @Example
     void randomlyFailingNodeRarelyRecovers() {
         int totalTransitions = 0;
         for (int seed = 0; seed < 10_000; seed++) {
