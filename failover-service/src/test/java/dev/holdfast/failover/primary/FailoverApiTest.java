@@ -137,9 +137,9 @@ class FailoverApiTest extends FailoverApiTestBase {
     }
 
     @Test
-    void queriesAgentsAgainInsteadOfRejectingSwitchoverForALateResponse() throws Exception {
+    void queriesAgentsAgainInsteadOfRejectingSwitchoverForLateResponses() throws Exception {
         awaitSteady();
-        CompletableFuture<Boolean> response = CLUSTERS.agent(db, "a").delayNextQuery();
+        CompletableFuture<Boolean> response = CLUSTERS.agent(db, "a").delayNextQueries(9);
 
         try {
             postAs("operate", "/switchover", "{}").andExpect(status().isAccepted());

@@ -26,17 +26,19 @@ import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
@@ -52,7 +54,7 @@ final class FakeAgent implements AgentApi {
     private final Map<NodeId, FakeAgent> peers;
     final NodeId node;
     final List<AgentCommand> receivedCommands = new ArrayList<>();
-    private final AtomicReference<@Nullable CompletableFuture<Boolean>> slowQuery = new AtomicReference<>();
+    private final Queue<CompletableFuture<Boolean>> slowQueries = new ConcurrentLinkedQueue<>();
     volatile boolean unreachable;
     PostgresState state = PostgresState.ABSENT;
     private Optional<PostgresRole> role = Optional.empty();
@@ -105,7 +107,7 @@ final class FakeAgent implements AgentApi {
     @Override
     public AgentReport state(Optional<Long> epoch, Optional<PostgresState> known, Optional<Integer> holdMillis) {
         if (holdMillis.isEmpty()) {
-            Optional.ofNullable(slowQuery.getAndSet(null)).ifPresent(CompletableFuture::join);
+            Optional.ofNullable(slowQueries.poll()).ifPresent(CompletableFuture::join);
         }
         synchronized (peers) {
             requireReachable();
@@ -154,10 +156,10 @@ final class FakeAgent implements AgentApi {
         }
     }
 
-    /** Responds to the next status query of the API only when the returned future is completed. */
-    CompletableFuture<Boolean> delayNextQuery() {
+    /** Responds to the next status queries of the API only when the returned future is completed. */
+    CompletableFuture<Boolean> delayNextQueries(int count) {
         CompletableFuture<Boolean> release = new CompletableFuture<>();
-        slowQuery.set(release);
+        slowQueries.addAll(Collections.nCopies(count, release));
         return release;
     }
 

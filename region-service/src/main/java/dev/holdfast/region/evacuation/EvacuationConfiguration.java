@@ -33,6 +33,9 @@ class EvacuationConfiguration {
 
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** failover-service waits up to 15 s for slow agents before it rejects a switchover. */
+    private static final Duration SWITCHOVER_TIMEOUT = Duration.ofSeconds(20);
+
     /** Runs each call on a virtual thread; the callers bound the concurrency. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService regionCalls() {
@@ -78,7 +81,7 @@ class EvacuationConfiguration {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
         SwitchoverRequester switchovers = new SwitchoverRequester(
                 clients.replicatedClient(
-                        PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT, meters),
+                        PrimariesApi.class, services.addresses(ServiceId.FAILOVER), SWITCHOVER_TIMEOUT, meters),
                 regionCalls,
                 System::nanoTime);
         Controller<RegionId> controller =

@@ -58,10 +58,7 @@ public final class FailoverCommands {
     /** Limits how far ahead a switchover can be scheduled, because operators would forget an older plan. */
     private static final Duration MAX_SCHEDULE_AHEAD = Duration.ofDays(30);
 
-    /** By default, an agent that hangs delays a rejection by 4 s, which is less than region-service waits. */
-    private static final int MAX_QUERIES = 8;
-
-    /** The response must precede the API proxy's timeout, however slow the queries are. */
+    /** How long late queries are repeated. The response must precede the timeouts of the API proxy and region-service. */
     private static final Duration QUERY_PERIOD = Duration.ofSeconds(15);
 
     /** The rejections that a missing or outdated report can cause. */
@@ -147,10 +144,10 @@ public final class FailoverCommands {
     <T> T submit(ClusterId cluster, RequestTemplate template, Function<Function<StateChange, Outcome>, T> transaction) {
         RequestTemplate request = template;
         StatusResponses first = queryAgents(cluster);
-        for (int queries = 1; ; queries++) {
-            StatusResponses responses = queries == 1 ? first : queryAgents(cluster);
+        for (StatusResponses latest = first; ; latest = queryAgents(cluster)) {
+            StatusResponses responses = latest;
             RequestTemplate attempt = request;
-            boolean canRepeat = queries < MAX_QUERIES && agents.ageOf(first).compareTo(QUERY_PERIOD) < 0;
+            boolean canRepeat = agents.ageOf(first).compareTo(QUERY_PERIOD) < 0;
             try {
                 return transaction.apply(change -> applyRequest(change, cluster, responses, attempt, canRepeat));
             } catch (LateReportsException e) {
