@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -301,6 +302,51 @@ class HelmInstallIT {
         shell.run(upgrade);
         assertThat(kubectl("get configmap holdfast-store-record -o jsonpath={.data.record}"))
                 .contains("FAILOVER_STARTED");
+    }
+
+    /** Needs only the first test. */
+    @Test
+    @Order(13)
+    void rollsBackReleasesThatFailRequestsOrCrash() throws Exception {
+        // The pods of a release have no security context.
+        kubectl("label --overwrite namespace " + namespace + " pod-security.kubernetes.io/enforce=baseline");
+        shell.run("helm upgrade" + RELEASE + WAIT
+                + " --reuse-values --set kubernetes.region=default,kubernetes.deployments=true"
+                + ",gateway.service.type=NodePort,gateway.controlService.type=NodePort,tls.controlHosts={$NODE}");
+        ControlApi control = control(secret("auth", "admin-token"), secret("tls-gateway", "ca.crt"));
+        DeploymentControl deployments = new DeploymentControl(control);
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> control.put("/api/v1/clusters/shop", """
+                {"routes": [{"pathPrefix": "/shop"}], "check": {"type": "HTTP", "path": "/health"}, "drainTimeout": "2s"}"""));
+        control.put("/api/v1/applications/shop", "{\"regions\": {\"default\": {\"nodes\": 2}}}");
+        String shop = "http://" + host + ":" + nodePort("gateway", 80) + "/shop";
+
+        try (OpenLoopLoad load = OpenLoopLoad.start(shop, 50)) {
+            deployments.awaitState(
+                    deployments.deploy("shop", sampleRelease("none"), "{\"bakeTime\": \"0s\"}"), "SUCCEEDED");
+
+            JsonNode failing = deployments.awaitState(deployments.deploy("shop", sampleRelease("500"), "{}"), "FAILED");
+            assertThat(failing.path("outcome").asString()).contains("responses were errors");
+
+            Instant rolledBack = Instant.now();
+            String crashing = deployments.deploy("shop", sampleRelease("none"), "{}");
+            deployments.awaitPhase(crashing, "default", "BAKING");
+            kubectl("exec deployment/" + crashing + " -- bash -c 'kill 1'");
+            assertThat(deployments
+                            .awaitState(crashing, "FAILED")
+                            .path("outcome")
+                            .asString())
+                    .contains("restarted");
+            assertThat(load.stop().errors())
+                    .noneMatch(error -> error.scheduledAt().isAfter(rolledBack));
+        }
+    }
+
+    /** @param fault the status of every response, or {@code none} */
+    private String sampleRelease(String fault) throws Exception {
+        String image = shell.run(
+                "echo $HOLDFAST_TEST_REGISTRY/sample-node:$(sed -n 's/^appVersion: //p' helm/holdfast/Chart.yaml)");
+        return """
+                {"version": "%s", "container": {"image": "%s", "port": 8080}, "environment": {"FAULT": "%s"}}""".formatted(fault, image, fault);
     }
 
     private static JsonNode awaitRedundantStore(ControlApi control) {
