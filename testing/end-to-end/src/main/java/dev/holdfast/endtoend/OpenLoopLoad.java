@@ -56,7 +56,7 @@ public final class OpenLoopLoad implements AutoCloseable {
     }
 
     /** Starts sending {@code rate} requests per second to the gateway at that URL. */
-    static OpenLoopLoad start(String gateway, int rate) {
+    public static OpenLoopLoad start(String gateway, int rate) {
         return start(List.of(gateway), rate);
     }
 
@@ -141,12 +141,17 @@ public final class OpenLoopLoad implements AutoCloseable {
 
     private static Outcome outcome(Instant scheduledAt, Duration latency, HttpResponse<String> response) {
         String servedBy = response.headers().firstValue("x-served-by").orElse("");
+        String rpcError = response.headers()
+                .firstValue("grpc-status")
+                .filter(code -> !code.equals("0"))
+                .map("grpc-status "::concat)
+                .orElse("");
         return new Outcome(
                 scheduledAt,
                 latency,
                 response.statusCode(),
                 servedBy,
-                response.statusCode() == 200 ? "" : response.body());
+                response.statusCode() == 200 ? rpcError : response.body());
     }
 
     /**
@@ -164,7 +169,7 @@ public final class OpenLoopLoad implements AutoCloseable {
         }
 
         public boolean isError() {
-            return status != 200;
+            return status != 200 || !error.isEmpty();
         }
     }
 }

@@ -57,7 +57,7 @@ class DeploymentIT {
 
     @BeforeEach
     void declare() throws Exception {
-        hosts = new HostAgents(quickstart, directory);
+        hosts = new HostAgents(quickstart, RunningQuickstart.home(), directory);
         for (String host : List.of("host-1", "host-2")) {
             control.put(
                     "/api/v1/hosts/" + host, """

@@ -24,18 +24,21 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs host agents as separate processes, and a file server from which they download the sample node artifact. */
-final class HostAgents implements AutoCloseable {
+public final class HostAgents implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     private final RunningQuickstart quickstart;
+    private final Path home;
     private final Path directory;
     private final Path artifact = Services.jar(RunningQuickstart.home(), "quickstart-launcher");
     private final List<Process> agents = new ArrayList<>();
     private final HttpServer fileServer;
 
-    HostAgents(RunningQuickstart quickstart, Path directory) {
+    /** @param home the source tree whose agent is run, which must have been built */
+    public HostAgents(RunningQuickstart quickstart, Path home, Path directory) {
         this.quickstart = quickstart;
+        this.home = home;
         this.directory = directory;
         this.fileServer = SimpleFileServer.createFileServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -45,7 +48,7 @@ final class HostAgents implements AutoCloseable {
     }
 
     /** Starts the agent of a host and returns its port. */
-    int start(String host) throws IOException {
+    public int start(String host) throws IOException {
         int port = FreePort.find();
         Path state = Files.createDirectories(directory.resolve(host));
         String token = digest(("host-control:" + quickstart.secret(Services.REGION)).getBytes(StandardCharsets.UTF_8));
@@ -66,7 +69,7 @@ final class HostAgents implements AutoCloseable {
                         "-Xmx96m",
                         "-XX:TieredStopAtLevel=1",
                         "-jar",
-                        Services.jar(RunningQuickstart.home(), Services.AGENT).toString())
+                        Services.jar(home, Services.AGENT).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(host + ".log").toFile());
         agent.environment().put("SPRING_APPLICATION_JSON", JsonMapper.shared().writeValueAsString(settings));
@@ -81,7 +84,7 @@ final class HostAgents implements AutoCloseable {
     }
 
     /** Returns a release of the sample node that fails every request with {@code status}, unless that is 200. */
-    String release(String version, int status) throws IOException {
+    public String release(String version, int status) throws IOException {
         return """
                 {"version": "%s", "artifact": {"url": "http://127.0.0.1:%d/%s", "sha256": "%s"},
                  "command": ["%s", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", "{artifact}",
@@ -103,10 +106,12 @@ final class HostAgents implements AutoCloseable {
         }
     }
 
-    /** Stops the agents. Terminate their instances first, because instances outlive their agent. */
+    /** Stops the agents, and kills their instances, which would outlive them. */
     @Override
     public void close() {
         fileServer.stop(0);
+        List<ProcessHandle> instances =
+                agents.stream().flatMap(Process::descendants).toList();
         agents.forEach(Process::destroy);
         try {
             for (Process agent : agents) {
@@ -117,5 +122,6 @@ final class HostAgents implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        instances.forEach(ProcessHandle::destroyForcibly);
     }
 }
