@@ -38,7 +38,6 @@ COPY --from=build /layers/sample-node/ ./
 ENV BIND_ADDRESS=0.0.0.0
 USER 10001:10001
 ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "dev.holdfast.quickstart.node.SampleNode"]
-CMD ["sample", "default", "8080"]
 
 # node-agent with PostgreSQL and pgBackRest. The bundled store and the setup jobs use this image too.
 FROM ${POSTGRES_IMAGE} AS node-agent

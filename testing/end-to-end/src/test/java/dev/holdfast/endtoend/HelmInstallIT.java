@@ -308,8 +308,6 @@ class HelmInstallIT {
     @Test
     @Order(13)
     void rollsBackReleasesThatFailRequestsOrCrash() throws Exception {
-        // The pods of a release have no security context.
-        kubectl("label --overwrite namespace " + namespace + " pod-security.kubernetes.io/enforce=baseline");
         shell.run("helm upgrade" + RELEASE + WAIT
                 + " --reuse-values --set kubernetes.region=default,kubernetes.deployments=true"
                 + ",gateway.service.type=NodePort,gateway.controlService.type=NodePort,tls.controlHosts={$NODE}");
@@ -346,7 +344,8 @@ class HelmInstallIT {
         String image = shell.run(
                 "echo $HOLDFAST_TEST_REGISTRY/sample-node:$(sed -n 's/^appVersion: //p' helm/holdfast/Chart.yaml)");
         return """
-                {"version": "%s", "container": {"image": "%s", "port": 8080}, "environment": {"FAULT": "%s"}}""".formatted(fault, image, fault);
+                {"version": "%s", "environment": {"FAULT": "%s"},
+                 "container": {"image": "%s", "args": ["sample", "default", "8080"], "port": 8080, "runAsUser": 10001}}""".formatted(fault, fault, image);
     }
 
     private static JsonNode awaitRedundantStore(ControlApi control) {

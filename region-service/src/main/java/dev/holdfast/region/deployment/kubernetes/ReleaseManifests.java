@@ -1,5 +1,7 @@
 package dev.holdfast.region.deployment.kubernetes;
 
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContext;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.postgres.Digest;
@@ -108,6 +110,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .withName(CONTAINER_NAME)
                     .withImage(container.image())
                     .withCommand(spec.release().command())
+                    .withArgs(container.args())
                     .withEnv(environment())
                     .addNewPort()
                     .withName("http")
@@ -123,6 +126,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                         .endPreStop()
                         .endLifecycle();
             }
+            container.runAsUser().map(Generator::restrictedContext).ifPresent(application::withSecurityContext);
             readinessProbe(spec.cluster().check().forRegion(pods.region()), container.port())
                     .ifPresent(application::withReadinessProbe);
             return new DeploymentBuilder()
@@ -142,6 +146,21 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .endSpec()
                     .endTemplate()
                     .endSpec()
+                    .build();
+        }
+
+        /** Meets the {@code restricted} Pod Security Standard of Kubernetes. */
+        private static SecurityContext restrictedContext(int user) {
+            return new SecurityContextBuilder()
+                    .withRunAsUser((long) user)
+                    .withRunAsNonRoot(true)
+                    .withAllowPrivilegeEscalation(false)
+                    .withNewCapabilities()
+                    .withDrop("ALL")
+                    .endCapabilities()
+                    .withNewSeccompProfile()
+                    .withType("RuntimeDefault")
+                    .endSeccompProfile()
                     .build();
         }
 

@@ -76,14 +76,9 @@ class KubernetesDeployerTest {
 
     @Test
     void delaysTerminationByTheDrainTimeout() {
-        PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
         long drain = HttpClusterSpec.DEFAULT.drainTimeout().toSeconds();
 
-        PodSpec pod = ReleaseManifests.of(pods, spec(), SecretFiles.NONE)
-                .deployment()
-                .getSpec()
-                .getTemplate()
-                .getSpec();
+        PodSpec pod = podOf(spec());
 
         assertThat(pod.getContainers()
                         .getFirst()
@@ -93,6 +88,23 @@ class KubernetesDeployerTest {
                         .getSeconds())
                 .isEqualTo(drain);
         assertThat(pod.getTerminationGracePeriodSeconds()).isEqualTo(drain + 5);
+    }
+
+    @Test
+    void passesArgumentsAndRestrictsOnlyContainersWithUser() {
+        Container container =
+                new Container("shop:1", List.of("serve"), 8080, Optional.empty(), Optional.empty(), Optional.of(1001));
+
+        var restricted = podOf(spec(container)).getContainers().getFirst();
+
+        assertThat(restricted.getArgs()).containsExactly("serve");
+        assertThat(restricted.getSecurityContext().getRunAsUser()).isEqualTo(1001);
+        assertThat(podOf(spec()).getContainers().getFirst().getSecurityContext()).isNull();
+    }
+
+    private static PodSpec podOf(DesiredPods.Spec spec) {
+        PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
+        return ReleaseManifests.of(pods, spec, SecretFiles.NONE).deployment().getSpec().getTemplate().getSpec();
     }
 
     @Test
@@ -168,7 +180,10 @@ class KubernetesDeployerTest {
     }
 
     private static DesiredPods.Spec spec() {
-        Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
+        return spec(new Container("shop:1", List.of(), 8080, Optional.empty(), Optional.empty(), Optional.empty()));
+    }
+
+    private static DesiredPods.Spec spec(Container container) {
         return new DesiredPods.Spec(
                 new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container)),
                 new InstanceSettings(Map.of(), Resources.NONE),
