@@ -98,7 +98,13 @@ final class NodeTrafficPoller {
         return confirmedByAll(cluster, nodes, node -> !node.takesTraffic());
     }
 
-    /** A gateway that responds without the node confirms any condition. */
+    /** Returns the given nodes to which no responding gateway sends new requests; none unless a gateway responds. */
+    Set<NodeId> unroutedByRespondingGateways(ClusterId cluster, Collection<NodeId> nodes) {
+        Collection<Map<NodeId, NodeTrafficView>> reports =
+                trafficByGateway(cluster).values();
+        return reports.isEmpty() ? Set.of() : confirmedBy(reports, nodes, node -> !node.takesTraffic());
+    }
+
     private Set<NodeId> confirmedByAll(
             ClusterId cluster, Collection<NodeId> nodes, Predicate<NodeTrafficView> condition) {
         List<PollResult> all = gateways.get().keySet().stream()
@@ -107,9 +113,17 @@ final class NodeTrafficPoller {
         if ((all.isEmpty() && gatewaysExpected) || !all.stream().allMatch(PollResult::succeeded)) {
             return Set.of();
         }
+        return confirmedBy(all.stream().map(PollResult::nodes).toList(), nodes, condition);
+    }
+
+    /** A gateway that responds without the node confirms any condition. */
+    private static Set<NodeId> confirmedBy(
+            Collection<Map<NodeId, NodeTrafficView>> reports,
+            Collection<NodeId> nodes,
+            Predicate<NodeTrafficView> condition) {
         return nodes.stream()
-                .filter(node -> all.stream()
-                        .flatMap(result -> Stream.ofNullable(result.nodes().get(node)))
+                .filter(node -> reports.stream()
+                        .flatMap(report -> Stream.ofNullable(report.get(node)))
                         .allMatch(condition))
                 .collect(Collectors.toSet());
     }

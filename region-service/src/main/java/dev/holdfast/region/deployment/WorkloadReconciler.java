@@ -272,6 +272,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
                 hosts.lostHosts(),
                 gateways.drainedNodes(snapshot.cluster(), draining),
                 gateways.unroutedNodes(snapshot.cluster(), draining),
+                gateways.unroutedByRespondingGateways(snapshot.cluster(), draining),
                 hosts.stoppedInstances(),
                 snapshot.deployedApplication()
                         .map(deployed -> metrics.observe(

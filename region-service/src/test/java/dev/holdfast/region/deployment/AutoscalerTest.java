@@ -103,7 +103,8 @@ class AutoscalerTest {
     void deployed() {
         ApplicationSpec.RegionSettings regional =
                 new ApplicationSpec.RegionSettings(3, Map.of(), Optional.of(SCALING), Resources.NONE);
-        Container container = new Container("shop:1", List.of(), 8080, Optional.empty(), Optional.empty(), Optional.empty());
+        Container container =
+                new Container("shop:1", List.of(), 8080, Optional.empty(), Optional.empty(), Optional.empty());
         store.change(change -> {
             change.record(entry(EventType.APPLICATION_DECLARED));
             change.put(region("eu", "a"));

@@ -24,6 +24,9 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.model.topology.AdminState;
@@ -31,6 +34,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.LatencyHistogram;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.InstrumentedStore;
@@ -146,18 +150,7 @@ class WorkloadReconcilerTest {
             change.record(entry(EventType.APPLICATION_DECLARED));
             change.put(region("north", "a"));
             change.put(cluster("shop"));
-            IntStream.rangeClosed(1, 2)
-                    .forEach(i -> change.put(
-                            RegionResources.HOST,
-                            new Host(
-                                    new HostId("host-" + i),
-                                    NORTH,
-                                    new ZoneId("a"),
-                                    agent(i),
-                                    "10.0.0." + i,
-                                    20_000,
-                                    10,
-                                    Revision.NONE)));
+            IntStream.rangeClosed(1, 2).forEach(i -> putHost(change, i, NORTH, 10));
             return change.put(
                     RegionResources.APPLICATION,
                     new Application(
@@ -174,6 +167,15 @@ class WorkloadReconcilerTest {
                                     Duration.ofSeconds(5)),
                             Revision.NONE));
         });
+    }
+
+    private static Host putHost(StateChange change, int number, RegionId region, int capacity) {
+        HostId id = new HostId("host-" + number);
+        Revision version =
+                change.resource(RegionResources.HOST, id).map(Host::version).orElse(Revision.NONE);
+        return change.put(
+                RegionResources.HOST,
+                new Host(id, region, new ZoneId("a"), agent(number), "10.0.0." + number, 20_000, capacity, version));
     }
 
     private void deploy(long number) {
@@ -739,6 +741,64 @@ class WorkloadReconcilerTest {
         gatewayResponds = true;
         runTicks(120);
         assertAllInstancesServe(2);
+    }
+
+    @Test
+    void doesNotWaitForGatewayOfLostRegionIfFixNeedsTheCapacity() {
+        deployWhileSouthIsOff(2);
+
+        runTicks(300);
+        assertThat(newest().state()).as("the region's host still responds").isEqualTo(DeploymentState.RUNNING);
+
+        agents.makeUnreachable(agent(3));
+        gatewayResponds = false;
+        runTicks(300);
+        assertThat(newest().state()).as("no gateway responds").isEqualTo(DeploymentState.RUNNING);
+
+        gatewayResponds = true;
+        runTicks(300);
+        assertThat(newest().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertThat(instances()).filteredOn(instance -> instance.release() == 2).hasSize(NODES);
+    }
+
+    @Test
+    void waitsForGatewayOfLostRegionWhileCapacitySuffices() {
+        Set<NodeId> first = deployWhileSouthIsOff(10);
+
+        agents.makeUnreachable(agent(3));
+        runTicks(300);
+
+        assertThat(newest().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertThat(agents.running()).containsAll(first);
+    }
+
+    /** Starts a second release while a gateway does not respond, and returns the instances of the first. */
+    private Set<NodeId> deployWhileSouthIsOff(int capacityOfEachHost) {
+        deploy(1);
+        runTicks(10);
+        RegionId south = new RegionId("south");
+        store.change(change -> {
+            change.record(entry(EventType.ROUTING_CONTROL_CHANGED));
+            change.put(region("south", "a"));
+            IntStream.rangeClosed(1, 2).forEach(i -> putHost(change, i, NORTH, capacityOfEachHost));
+            putHost(change, 3, south, 1);
+            return change.put(new RoutingControl(
+                    RoutingControlId.of(south),
+                    ControlState.OFF,
+                    RoutingControl.FULL_SHARE,
+                    change.now(),
+                    change.now(),
+                    "me",
+                    Optional.empty(),
+                    Revision.NONE));
+        });
+        GatewayTrafficApi silent = _ -> {
+            throw new ResourceAccessException("timed out");
+        };
+        reconciler = newReconciler(
+                new NodeTrafficPoller(() -> Map.of("north", gateway(), "south", silent), true, Runnable::run));
+        deploy(2);
+        return agents.running();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.holdfast.region.deployment.decision;
 
+import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -137,10 +138,11 @@ public final class WorkloadDecider {
                 .filter(this::mayRouteToAnotherProcess)
                 .forEach(instance -> weights.replace(instance.node(), 0));
         weights.forEach(this::setWeight);
+        pods.removeReplicas(decision.remove());
+        // Creation comes first, because the end of a drain depends on the instances that cannot be scheduled.
+        createInstances(decision.create(), deployed, idGenerator);
         snapshot.instances()
                 .forEach(instance -> advanceInstance(instance, decision.remove().contains(instance.node())));
-        pods.removeReplicas(decision.remove());
-        createInstances(decision.create(), deployed, idGenerator);
         return decision.next();
     }
 
@@ -268,9 +270,29 @@ public final class WorkloadDecider {
         NodeId id = instance.node();
         boolean mayServe = snapshot.deployedApplication().isPresent()
                 && !snapshot.observed().unroutedNodes().contains(id)
+                && !waitsOnlyForLostRegion(instance)
                 && isRoutable(id);
         return snapshot.observed().drainedNodes().contains(id)
                 || (!mayServe && !snapshot.now().isBefore(instance.since().plus(drainTimeout())));
+    }
+
+    /**
+     * The gateways of a lost region never confirm a drain, and a fix must not wait for them. The silent gateway could
+     * also be another one, so this applies only if a new instance needs the capacity.
+     */
+    private boolean waitsOnlyForLostRegion(Instance instance) {
+        return unschedulable.containsKey(instance.region())
+                && snapshot.observed().unroutedByRespondingGateways().contains(instance.node())
+                && snapshot.deployedApplication().orElseThrow().offRegions().stream()
+                        .anyMatch(region -> !region.equals(instance.region()) && hasLostAllHosts(region));
+    }
+
+    private boolean hasLostAllHosts(RegionId region) {
+        List<HostId> hosts = snapshot.hosts().stream()
+                .filter(host -> host.region().equals(region))
+                .map(Host::id)
+                .toList();
+        return !hosts.isEmpty() && snapshot.observed().lostHosts().containsAll(hosts);
     }
 
     private Duration drainTimeout() {

@@ -128,6 +128,7 @@ public record WorkloadSnapshot(
      * @param lostHosts hosts that have been unreachable for too long
      * @param drainedNodes instances to which no gateway has requests in flight anymore
      * @param unroutedNodes instances to which no gateway sends new requests anymore
+     * @param unroutedByRespondingGateways the same, but without the confirmation of gateways that do not respond
      * @param stoppedInstances instances that their host reports as permanently stopped
      * @param evidence the input of release analysis by region
      * @param pods the Kubernetes state by region and release; omits regions whose API is unreachable
@@ -139,6 +140,7 @@ public record WorkloadSnapshot(
             Set<HostId> lostHosts,
             Set<NodeId> drainedNodes,
             Set<NodeId> unroutedNodes,
+            Set<NodeId> unroutedByRespondingGateways,
             Set<NodeId> stoppedInstances,
             Map<RegionId, ReleaseEvidence> evidence,
             Map<RegionId, Map<Long, ObservedPods>> pods,
@@ -146,12 +148,13 @@ public record WorkloadSnapshot(
             ObservedProcesses processes) {
 
         public static final ObservedWorkload EMPTY = new ObservedWorkload(
-                Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of(), Map.of(), ObservedProcesses.NONE);
+                Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of(), Map.of(), ObservedProcesses.NONE);
 
         public ObservedWorkload {
             lostHosts = Set.copyOf(lostHosts);
             drainedNodes = Set.copyOf(drainedNodes);
             unroutedNodes = Set.copyOf(unroutedNodes);
+            unroutedByRespondingGateways = Set.copyOf(unroutedByRespondingGateways);
             stoppedInstances = Set.copyOf(stoppedInstances);
             evidence = Map.copyOf(evidence);
             pods = Map.copyOf(pods);

@@ -1,13 +1,14 @@
 package dev.holdfast.region.deployment.model;
 
 import static java.util.Objects.requireNonNullElse;
-import java.util.List;
+
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import java.util.List;
 import java.util.Optional;
 
 /**

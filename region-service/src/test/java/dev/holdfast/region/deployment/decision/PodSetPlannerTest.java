@@ -66,6 +66,7 @@ class PodSetPlannerTest {
                 Set.of(),
                 Set.of(),
                 Set.of(),
+                Set.of(),
                 Map.of(),
                 Map.of(EU, Map.of(7L, pods)),
                 Map.of(),

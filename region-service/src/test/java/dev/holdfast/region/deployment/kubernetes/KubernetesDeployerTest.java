@@ -99,12 +99,17 @@ class KubernetesDeployerTest {
 
         assertThat(restricted.getArgs()).containsExactly("serve");
         assertThat(restricted.getSecurityContext().getRunAsUser()).isEqualTo(1001);
-        assertThat(podOf(spec()).getContainers().getFirst().getSecurityContext()).isNull();
+        assertThat(podOf(spec()).getContainers().getFirst().getSecurityContext())
+                .isNull();
     }
 
     private static PodSpec podOf(DesiredPods.Spec spec) {
         PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
-        return ReleaseManifests.of(pods, spec, SecretFiles.NONE).deployment().getSpec().getTemplate().getSpec();
+        return ReleaseManifests.of(pods, spec, SecretFiles.NONE)
+                .deployment()
+                .getSpec()
+                .getTemplate()
+                .getSpec();
     }
 
     @Test
