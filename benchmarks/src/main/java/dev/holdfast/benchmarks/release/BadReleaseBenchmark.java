@@ -27,8 +27,11 @@ import picocli.CommandLine.Option;
         description = "Counts the requests that bad releases harm, beside an earlier commit.")
 final class BadReleaseBenchmark extends Benchmark {
 
-    /** Keeps the processes that start from slowing down the others. */
-    private static final Duration DEPLOYMENT_INTERVAL = Duration.ofSeconds(4);
+    /** Keeps the processes that start from slowing down the requests of other applications. */
+    private static final Duration DEPLOYMENT_INTERVAL = Duration.ofSeconds(10);
+
+    /** Allows for JIT compilation under the full load. */
+    private static final Duration WARM_UP = Duration.ofSeconds(45);
 
     @Option(
             names = "--seconds",
@@ -40,7 +43,7 @@ final class BadReleaseBenchmark extends Benchmark {
             names = "--rate",
             paramLabel = "N",
             description = "Requests per second to each application (default: ${DEFAULT-VALUE}).")
-    private int rate = 10;
+    private int rate = 5;
 
     @Mixin
     private BaselineOptions baselineOptions = new BaselineOptions("5628867e");
@@ -65,10 +68,11 @@ final class BadReleaseBenchmark extends Benchmark {
             for (Scenario scenario : Scenario.all()) {
                 baseline.startGoodRelease(scenario, rate);
                 current.startGoodRelease(scenario, rate);
-                Thread.sleep(DEPLOYMENT_INTERVAL);
+                Thread.sleep(DEPLOYMENT_INTERVAL.dividedBy(2));
             }
             baseline.awaitGoodReleases();
             current.awaitGoodReleases();
+            Thread.sleep(WARM_UP);
             for (Scenario scenario : Scenario.all()) {
                 baseline.startBadRelease(scenario);
                 current.startBadRelease(scenario);

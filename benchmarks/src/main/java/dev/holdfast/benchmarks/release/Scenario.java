@@ -57,8 +57,8 @@ record Scenario(Defect defect, String strategy) {
                 .filter(outcome -> outcome.isError() || outcome.latency().compareTo(SLOW) > 0)
                 .count();
         String state = deployment.path("state").asString();
-        // Earlier commits halt a deployment whose only region has failed.
-        boolean rolledBack = Set.of("FAILED", "HALTED").contains(state);
+        // A rollback lasts for the scale-down delay. Earlier commits halt a deployment whose only region has failed.
+        boolean rolledBack = Set.of("ROLLING_BACK", "FAILED", "HALTED").contains(state);
         return new Result(
                 outcomes.size(),
                 foreign + failedOrSlow,
