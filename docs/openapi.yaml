@@ -9754,6 +9754,15 @@ components:
           pattern: "^\\S*$"
           maxLength: 500
           description: "Image reference with a tag or digest."
+        args:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            maxLength: 4096
+          maxItems: 100
+          description: "Arguments for the image's entry point, or for the release's `command`. Defaults to those of the image."
         port:
           type: "integer"
           format: "int32"
@@ -9768,6 +9777,11 @@ components:
           type: "string"
           pattern: "^(?:[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)$"
           description: "Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit."
+        runAsUser:
+          type: "integer"
+          format: "int32"
+          minimum: 1
+          description: "ID of the non-root user that runs the container. With it, pods comply with the `restricted` Pod Security Standard. Defaults to the image's user, without restrictions."
       required:
       - "image"
       - "port"
