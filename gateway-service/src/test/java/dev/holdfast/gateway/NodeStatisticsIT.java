@@ -69,6 +69,26 @@ class NodeStatisticsIT {
         gateway.awaitCounts(node.name(), 1, 0, 1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"text/plain, 0", "text/event-stream; charset=utf-8, 1"})
+    void countsResponseTimeWhenBodyEndsUnlessItIsEventStream(String type, long timesWhileOpen) {
+        gateway.declare(TestSettings.withLongTimeouts(false), List.of(node));
+        node.setBehavior((request, response) ->
+                response.header("content-type", type).sendString(Flux.just("part").concatWith(Mono.never())));
+        try (RawClient client = new RawClient(gateway).send(GET)) {
+            client.readUntil("part");
+
+            await().during(Duration.ofMillis(200))
+                    .until(() -> gateway.trafficOf(node.name()).latency().total() == timesWhileOpen);
+        }
+
+        gateway.awaitCounts(node.name(), 1, 0, 1);
+        if (timesWhileOpen == 0) {
+            assertThat(gateway.trafficOf(node.name()).latency().countSlowerThan(Duration.ofMillis(100)))
+                    .isOne();
+        }
+    }
+
     private CompletableFuture<HttpServerRequest> respondPartially(int status) {
         gateway.declare(TestSettings.withLongTimeouts(false), List.of(node));
         CompletableFuture<HttpServerRequest> received = new CompletableFuture<>();

@@ -79,26 +79,28 @@ public final class NodeStats implements NodeLoad {
         return outstanding.get();
     }
 
-    /** Records a response and its latency. A missing response counts as an error. */
+    /** Records a response and the time to its headers. A missing response counts as an error. */
     public void recordResponse(long nanos, boolean error) {
         responses.increment();
         totalLatencyNanos.add(nanos);
         if (error) {
             errors.increment();
-        } else {
-            latencyBuckets.incrementAndGet(LatencyHistogram.bucketOf(nanos));
         }
         updateErrorRate(error);
     }
 
-    /** Records the wait of an attempt that was abandoned without a response. */
-    public void recordAbandoned(long nanos) {
+    /** Records the time until a response other than an error ended, or until its attempt was abandoned. */
+    public void recordResponseTime(long nanos) {
         latencyBuckets.incrementAndGet(LatencyHistogram.bucketOf(nanos));
     }
 
-    /** Turns a response that was recorded with this latency into an error, because its body or trailers failed. */
-    public void recordLateError(long nanos) {
+    /** Reverts {@link #recordResponseTime}. */
+    public void removeResponseTime(long nanos) {
         latencyBuckets.decrementAndGet(LatencyHistogram.bucketOf(nanos));
+    }
+
+    /** Turns a recorded response into an error, because its body or trailers failed. */
+    public void recordLateError() {
         errors.increment();
         updateErrorRate(true);
     }

@@ -1,5 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
+import org.springframework.http.MediaType;
+import io.netty.util.AsciiString;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_CONN_ATTR;
 
 import dev.holdfast.gateway.activity.NodeStats;
@@ -77,13 +79,17 @@ final class Attempt implements ResponseHandler.Listener {
     private volatile @Nullable RpcStatusReader rpcStatus;
     private volatile boolean outcomePending;
 
-    /** Guarded by this, like {@link #countedNanos}. */
+    /** Guarded by this, like the fields below. */
     private Counted counted = Counted.NOT_YET;
 
     private long countedNanos;
+    private long countedAt;
+    private long responseNanos;
 
     private enum Counted {
         NOT_YET,
+        /** The response time is recorded when the response ends. */
+        AS_OPEN_RESPONSE,
         AS_RESPONSE,
         AS_ABANDONED,
         AS_ERROR
@@ -244,12 +250,34 @@ final class Attempt implements ResponseHandler.Listener {
     /** Counts the attempt in the node's statistics. A later call can only turn it into an error. */
     synchronized void count(long waitedNanos, boolean error) {
         if (counted == Counted.NOT_YET) {
-            counted = error ? Counted.AS_ERROR : Counted.AS_RESPONSE;
+            counted = error ? Counted.AS_ERROR : Counted.AS_OPEN_RESPONSE;
             countedNanos = waitedNanos;
+            countedAt = request.nanoTime();
             nodeStats.recordResponse(waitedNanos, error);
-        } else if (error && counted == Counted.AS_RESPONSE) {
+            if (ended.get() || isEndless()) {
+                countResponseTime();
+            }
+        } else if (error && (counted == Counted.AS_OPEN_RESPONSE || counted == Counted.AS_RESPONSE)) {
+            if (counted == Counted.AS_RESPONSE) {
+                nodeStats.removeResponseTime(responseNanos);
+            }
             counted = Counted.AS_ERROR;
-            nodeStats.recordLateError(countedNanos);
+            nodeStats.recordLateError();
+        }
+    }
+
+    /** The duration of an upgraded connection or an event stream says nothing about the speed of the node. */
+    private boolean isEndless() {
+        UpstreamResponse received = upstreamResponse;
+        String type = received == null ? null : received.head().responseHeaders().get(HttpHeaderNames.CONTENT_TYPE);
+        return tunnel != null || AsciiString.containsIgnoreCase(type, MediaType.TEXT_EVENT_STREAM_VALUE);
+    }
+
+    private synchronized void countResponseTime() {
+        if (counted == Counted.AS_OPEN_RESPONSE) {
+            counted = Counted.AS_RESPONSE;
+            responseNanos = countedNanos + request.nanoTime() - countedAt;
+            nodeStats.recordResponseTime(responseNanos);
         }
     }
 
@@ -257,7 +285,7 @@ final class Attempt implements ResponseHandler.Listener {
     synchronized void countAbandoned(long waitedNanos) {
         if (counted == Counted.NOT_YET) {
             counted = Counted.AS_ABANDONED;
-            nodeStats.recordAbandoned(waitedNanos);
+            nodeStats.recordResponseTime(waitedNanos);
         }
     }
 
@@ -336,9 +364,10 @@ final class Attempt implements ResponseHandler.Listener {
         end();
     }
 
-    /** Removes the attempt from the node's in-flight count. Idempotent. */
+    /** Records the response time, and removes the attempt from the node's in-flight count. Idempotent. */
     void end() {
         if (ended.compareAndSet(false, true)) {
+            countResponseTime();
             nodeStats.endRequest();
         }
     }

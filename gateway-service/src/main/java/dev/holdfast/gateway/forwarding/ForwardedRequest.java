@@ -351,6 +351,11 @@ public final class ForwardedRequest {
         return latencyNanos;
     }
 
+    /** Returns the reading of the gateway's monotonic clock, in nanoseconds. */
+    long nanoTime() {
+        return nanoClock.getAsLong();
+    }
+
     /** Records that the request was rejected by a limit. */
     void markRejected() {
         rejected = true;

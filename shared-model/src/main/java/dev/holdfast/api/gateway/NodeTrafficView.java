@@ -15,9 +15,9 @@ import dev.holdfast.model.traffic.LatencyHistogram;
  * @param responses cumulative number of attempts that received response headers or failed
  * @param errors cumulative number of those attempts with a 5xx status, a gRPC server fault, no response or a broken
  *     body. A stream can become an error long after it was counted in {@code responses}.
- * @param latency cumulative distribution of the time to the response headers. An attempt is removed when it becomes an
- *     error. It also includes attempts that were abandoned after an unusually long wait, which are not in
- *     {@code responses}.
+ * @param latency cumulative distribution of the time until a response other than an error ended or its client
+ *     disconnected, or until the headers of an event stream or upgraded connection. It also includes attempts that
+ *     were abandoned after an unusually long wait, which are not in {@code responses}.
  * @param ejected whether this gateway has ejected the node
  */
 public record NodeTrafficView(

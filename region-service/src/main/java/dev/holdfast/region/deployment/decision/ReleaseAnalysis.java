@@ -254,7 +254,7 @@ final class ReleaseAnalysis {
         if (!region.evidence().gatewaysReport()) {
             return Optional.of("the gateways that serve it do not all report their traffic");
         }
-        // A response counts only if its latency is known, or it is an error.
+        // A response counts only if it has ended, or it is an error.
         long responses = Math.min(
                 current.total().requests(),
                 current.total().errors() + current.total().latency().total());
