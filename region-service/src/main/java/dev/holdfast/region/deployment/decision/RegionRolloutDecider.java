@@ -208,6 +208,9 @@ final class RegionRolloutDecider {
 
     /** The scale-down delay runs concurrently with the bake, and a promotion ends both. */
     private Decision decideBake() {
+        if (rollout.holdingSince().isEmpty()) {
+            return new Decision(rollout.blockedBy(Optional.of(Blocker.INSTANCES), now), desiredWhileHeld());
+        }
         Rollout next = afterHold(
                 rollout,
                 region.plan().bakeTime(),
@@ -296,6 +299,15 @@ final class RegionRolloutDecider {
                 return new Decision(
                         served ? rollout.withShare(0) : rollout, alongsidePreviousRelease(region.countLive()));
             }
+        }
+        if (region.lacksPreviousReleaseToRollBackTo()) {
+            // An instance that has crashed can restart long before the previous release is ready.
+            return new Decision(
+                    rollout,
+                    new DesiredReplicas(
+                            Map.of(before, region.nodes(), region.release(), Math.min(1, region.countLive())),
+                            region.nodes() + strategy.maxSurge(),
+                            region.minReadyReplicas()));
         }
         boolean done = region.countReady(before) >= region.nodes() && !region.hasReleasesOtherThan(before);
         return new Decision(done ? rollout.transitionTo(Phase.ROLLED_BACK, now) : rollout, onlyPreviousRelease());

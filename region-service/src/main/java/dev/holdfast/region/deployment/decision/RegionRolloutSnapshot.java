@@ -83,6 +83,14 @@ public record RegionRolloutSnapshot(
                 && (others.isEmpty() || others.stream().anyMatch(Replica::isReady));
     }
 
+    /** Returns whether a rolling deployment is rolling back, and no instance of the previous release is ready yet. */
+    boolean lacksPreviousReleaseToRollBackTo() {
+        return rollout.phase() == Rollout.Phase.ROLLING_BACK
+                && !shiftsTrafficInSteps()
+                && nodes > 0
+                && rollout.previousRelease().filter(before -> countReady(before) == 0).isPresent();
+    }
+
     /** Returns whether any instance belongs to a release other than {@code number}. */
     boolean hasReleasesOtherThan(long number) {
         return replicas.stream().anyMatch(replica -> replica.release() != number);

@@ -28,12 +28,14 @@ public final class TrafficWeights {
         if (region.shiftsTrafficInSteps() && !rollout.hasEnded()) {
             return splitWeights(region);
         }
+        boolean newReleaseServes =
+                rollout.phase() == Rollout.Phase.DEPLOYING || region.lacksPreviousReleaseToRollBackTo();
         // An instance that is to be replaced keeps its traffic until then, but gets none if it has none.
         return equalWeights(
                 region,
                 replica -> replica.hasWeight()
                         || isOfServingRelease(replica, region)
-                        || (rollout.phase() == Rollout.Phase.DEPLOYING && replica.release() == region.release()));
+                        || (newReleaseServes && replica.release() == region.release()));
     }
 
     private static Map<NodeId, Integer> catchUpWeights(RegionRolloutSnapshot region, boolean otherRegionServes) {
@@ -48,7 +50,10 @@ public final class TrafficWeights {
                 isCurrent.or(replica -> replica.release() != region.release() || !region.shiftsTrafficInSteps()));
     }
 
-    /** Returns the percentage of the traffic that these weights send to the new release. */
+    /**
+     * Returns the percentage of the traffic that these weights send to the new release. While no instance is ready, the
+     * traffic has not moved away from it, so it keeps its last share.
+     */
     static int actualShare(RegionRolloutSnapshot region, Map<NodeId, Integer> weights) {
         long all = 0;
         long ofNewRelease = 0;
@@ -57,7 +62,12 @@ public final class TrafficWeights {
             all += weight;
             ofNewRelease += replica.release() == region.release() ? weight : 0;
         }
-        return all == 0 ? 0 : (int) Math.round((double) FULL_SHARE * ofNewRelease / all);
+        if (all > 0) {
+            return (int) Math.round((double) FULL_SHARE * ofNewRelease / all);
+        }
+        boolean hasWeight = region.replicas().stream()
+                .anyMatch(replica -> replica.release() == region.release() && weights.getOrDefault(replica.node(), 0) > 0);
+        return hasWeight ? region.rollout().actualShare() : 0;
     }
 
     /** In a region that has no known release, every instance qualifies. */

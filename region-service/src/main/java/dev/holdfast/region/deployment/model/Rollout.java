@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param holdingSince time since which the step's instances have been ready
  * @param ready highest number of instances of the target release that were ready at once
  * @param progressedAt time of the last progress
- * @param blocked present if the hold has elapsed, but the region cannot proceed
+ * @param blocked present if the hold has elapsed or the bake is interrupted, and the region cannot proceed
  * @param catchingUp whether the region was off during the deployment. It then follows the result of the other regions,
  *     and only instances of the resulting release receive traffic
  * @param analysis the last recorded analysis; empty until the region starts

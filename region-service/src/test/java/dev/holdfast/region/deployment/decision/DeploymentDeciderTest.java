@@ -135,6 +135,37 @@ class DeploymentDeciderTest {
     }
 
     @Test
+    void crashedReleaseServesUntilThePreviousOneIsReadyAgain() {
+        RolloutSimulation simulation = world(Strategy.Type.ROLLING, OnFailure.HALT);
+        runUntil(simulation, EU, Phase.BAKING);
+        simulation.breakRelease(1);
+
+        simulation.crashInstances(EU);
+        simulation.tick();
+        assertThat(simulation.rollout(EU).phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(simulation.rollout(EU).actualShare()).isEqualTo(100);
+        simulation.run(15);
+        assertThat(simulation.share(EU, 2)).isEqualTo(100);
+
+        simulation.setBehavior(1, ReleaseBehavior.HEALTHY);
+        runUntil(simulation, EU, Phase.ROLLED_BACK);
+        assertThat(simulation.share(EU, 1)).isEqualTo(100);
+    }
+
+    @Test
+    void interruptedBakeWaitsForInstancesAndKeepsItsShare() {
+        RolloutSimulation simulation = world(Strategy.Type.ROLLING, OnFailure.HALT);
+        runUntil(simulation, EU, Phase.BAKING);
+
+        simulation.replicasIn(EU).forEach(replica -> simulation.fail(replica.node(), Replica.Condition.UNREADY));
+        simulation.tick();
+
+        assertThat(simulation.rollout(EU).blocked().map(Rollout.Blocked::by)).hasValue(Rollout.Blocker.INSTANCES);
+        assertThat(simulation.rollout(EU).actualShare()).isEqualTo(100);
+        runUntil(simulation, EU, Phase.DONE);
+    }
+
+    @Test
     void canaryNeverExceedsItsShare() {
         RolloutSimulation simulation = world(Strategy.Type.CANARY, OnFailure.HALT);
         while (simulation.rollout(EU).phase() != Phase.AWAITING_SCALE_DOWN) {

@@ -213,6 +213,15 @@ final class RolloutSimulation {
         behaviors.put(release, behavior);
     }
 
+    /** Makes all instances in the region exit and restart. They lose their weight while they do not listen. */
+    void crashInstances(RegionId region) {
+        for (SimulatedInstance instance : instancesIn(region)) {
+            instance.restarts++;
+            instance.weight = 0;
+            instance.fail(Condition.UNREADY);
+        }
+    }
+
     /** Prevents instances of the release from becoming ready. */
     void breakRelease(long release) {
         setBehavior(release, ReleaseBehavior.HEALTHY.neverStarting());
