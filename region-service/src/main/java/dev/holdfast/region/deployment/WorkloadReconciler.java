@@ -302,16 +302,20 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
 
     private ObservedProcesses processes(List<InstanceReport> reports, List<PodState> pods) {
         Map<NodeId, RunningProcess> running = new HashMap<>();
+        Map<NodeId, String> failures = new HashMap<>();
         Map<NodeId, PortState> ports = new HashMap<>();
         for (InstanceReport report : reports) {
             report.port().ifPresent(port -> ports.put(report.id(), port.state()));
             if (report.state() == InstanceReport.State.RUNNING) {
                 running.put(report.id(), new RunningProcess(report.restarts(), report.since()));
+            } else {
+                report.detail().ifPresent(detail -> failures.put(report.id(), detail));
             }
         }
         pods.forEach(pod -> pod.runningSince()
                 .ifPresent(since -> running.put(pod.node(), new RunningProcess(pod.restarts(), since))));
-        return new ObservedProcesses(running, ports, hosts.occupiedPorts());
+        pods.forEach(pod -> pod.failure().ifPresent(failure -> failures.put(pod.node(), failure)));
+        return new ObservedProcesses(running, failures, ports, hosts.occupiedPorts());
     }
 
     /** Decides again within the transaction, because the state can have changed since it was read. */

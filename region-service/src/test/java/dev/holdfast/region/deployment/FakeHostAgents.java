@@ -32,6 +32,8 @@ final class FakeHostAgents {
     private final Set<Endpoint> occupied = new HashSet<>();
     private final List<NodeId> restarted = new ArrayList<>();
 
+    private Optional<String> downloadFailure = Optional.empty();
+
     FakeHostAgents(InstantSource clock) {
         this.clock = clock;
     }
@@ -53,6 +55,11 @@ final class FakeHostAgents {
 
     void makeUnreachable(Endpoint agent) {
         unreachable.add(agent);
+    }
+
+    /** Keeps new instances from starting. */
+    void failDownloads(String reason) {
+        downloadFailure = Optional.of(reason);
     }
 
     void closePort(NodeId id) {
@@ -97,7 +104,7 @@ final class FakeHostAgents {
                         Optional.empty(),
                         Optional.ofNullable(specs.get(id))
                                 .map(spec -> new InstanceReport.Port(spec.port(), portState(id))),
-                        Optional.empty());
+                        downloadFailure);
             }
 
             private PortState portState(NodeId id) {
@@ -123,7 +130,7 @@ final class FakeHostAgents {
 
             @Override
             public InstanceReport run(NodeId id, InstanceSpec spec) {
-                hostInstances().putIfAbsent(id, InstanceReport.State.RUNNING);
+                hostInstances().putIfAbsent(id, downloadFailure.isPresent() ? InstanceReport.State.FETCHING : InstanceReport.State.RUNNING);
                 specs.put(id, spec);
                 startedAt.putIfAbsent(id, clock.instant());
                 return report(id);

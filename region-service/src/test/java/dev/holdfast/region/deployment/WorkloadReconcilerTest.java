@@ -560,6 +560,18 @@ class WorkloadReconcilerTest {
     }
 
     @Test
+    void namesTheReasonWhyAnInstanceDoesNotStart() {
+        deploy(1);
+        runTicks(10);
+        agents.failDownloads("checksum mismatch");
+
+        deploy(2);
+        runTicks(700);
+
+        assertThat(newest().outcome().orElseThrow()).contains("is not running: checksum mismatch");
+    }
+
+    @Test
     void keepsWeightsWhenAnotherReplicaTakesOverWithoutReports() {
         deploy(1);
         runTicks(10);

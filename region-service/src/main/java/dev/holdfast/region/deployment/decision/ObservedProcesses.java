@@ -12,13 +12,14 @@ import java.util.Set;
  * What host agents and kubelets report about the processes of an application. An absent entry means unknown.
  *
  * @param running the process of each instance and pod that has one
+ * @param failures why an instance or pod has no process, such as a failed download
  * @param ports who holds the port of each instance on a host
  * @param occupiedPorts the ports of each host that other processes are known to hold
  */
 public record ObservedProcesses(
-        Map<NodeId, RunningProcess> running, Map<NodeId, PortState> ports, Map<HostId, Set<Integer>> occupiedPorts) {
+        Map<NodeId, RunningProcess> running, Map<NodeId, String> failures, Map<NodeId, PortState> ports, Map<HostId, Set<Integer>> occupiedPorts) {
 
-    public static final ObservedProcesses NONE = new ObservedProcesses(Map.of(), Map.of(), Map.of());
+    public static final ObservedProcesses NONE = new ObservedProcesses(Map.of(), Map.of(), Map.of(), Map.of());
 
     /**
      * The current process of an instance or pod.
@@ -30,6 +31,7 @@ public record ObservedProcesses(
 
     public ObservedProcesses {
         running = Map.copyOf(running);
+        failures = Map.copyOf(failures);
         ports = Map.copyOf(ports);
         occupiedPorts = Map.copyOf(occupiedPorts);
     }

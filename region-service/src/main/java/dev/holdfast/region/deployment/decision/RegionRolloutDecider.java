@@ -138,11 +138,12 @@ final class RegionRolloutDecider {
         }
         // The instances of a region that is off may have been lost with it.
         if (analysis.isPresent() && !region.off() && isProgressDeadlineExceeded()) {
-            return rollBack("only %d of %d instances were ready, with no progress for %d s"
+            return rollBack("only %d of %d instances were ready, with no progress for %d s%s"
                     .formatted(
                             rollout.hasAllTraffic() ? region.countReady(region.release()) : rollout.ready(),
                             region.nodes(),
-                            region.plan().progressDeadline().toSeconds()));
+                            region.plan().progressDeadline().toSeconds(),
+                            region.evidence().startFailure().map("; "::concat).orElse("")));
         }
         return switch (rollout.phase()) {
             case WAITING -> new Decision(rollout, rollout.catchingUp() ? currentInstances() : onlyPreviousRelease());

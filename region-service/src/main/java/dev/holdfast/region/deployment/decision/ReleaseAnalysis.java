@@ -96,8 +96,9 @@ final class ReleaseAnalysis {
         if (failure.isPresent()) {
             return report(Result.FAILED, failure.get());
         }
-        Optional<String> missingTraffic =
-                missingResponses().or(this::uncertainErrorRate).or(() -> firstOfQuantiles(this::uncertainLatency));
+        Optional<String> missingTraffic = missingResponses()
+                .map(missing -> region.evidence().startFailure().orElse(missing))
+                .or(this::uncertainErrorRate).or(() -> firstOfQuantiles(this::uncertainLatency));
         return uncertainRestarts()
                 .or(this::mostlyErrors)
                 .or(() -> missingTraffic.filter(_ -> requiresTraffic))

@@ -1,5 +1,6 @@
 package dev.holdfast.region.deployment.decision;
 
+import java.util.Optional;
 import dev.holdfast.model.id.NodeId;
 import java.util.List;
 import java.util.Set;
@@ -12,9 +13,11 @@ import java.util.Set;
  * @param history the requests of the previous release before the deployment started
  * @param gatewaysReport whether a gateway responded to the last poll, and so did all that have served the new release
  * @param reportedNodes the nodes whose restart count is currently known
+ * @param startFailure why an instance of the new release is not running, as its host or kubelet reports
  */
 public record ReleaseEvidence(
-        Observed current, Observed previous, ReleaseStats history, boolean gatewaysReport, Set<NodeId> reportedNodes) {
+        Observed current, Observed previous, ReleaseStats history, boolean gatewaysReport, Set<NodeId> reportedNodes,
+        Optional<String> startFailure) {
 
     /** The evidence before the first observation. */
     public static final ReleaseEvidence NONE =
@@ -43,5 +46,15 @@ public record ReleaseEvidence(
 
     public ReleaseEvidence {
         reportedNodes = Set.copyOf(reportedNodes);
+    }
+
+    /** Creates the evidence without a start failure. */
+    public ReleaseEvidence(
+            Observed current, Observed previous, ReleaseStats history, boolean gatewaysReport, Set<NodeId> reportedNodes) {
+        this(current, previous, history, gatewaysReport, reportedNodes, Optional.empty());
+    }
+
+    ReleaseEvidence withStartFailure(Optional<String> failure) {
+        return new ReleaseEvidence(current, previous, history, gatewaysReport, reportedNodes, failure);
     }
 }

@@ -184,7 +184,20 @@ public final class WorkloadDecider {
                 pods.desiredReplicas(deployed.application(), region),
                 replicas,
                 deployed.offRegions().contains(region),
-                snapshot.observed().evidence().getOrDefault(region, ReleaseEvidence.NONE));
+                snapshot.observed()
+                        .evidence()
+                        .getOrDefault(region, ReleaseEvidence.NONE)
+                        .withStartFailure(startFailure(region, deployed.newest().number())));
+    }
+
+    private Optional<String> startFailure(RegionId region, long release) {
+        Map<NodeId, String> failures = snapshot.observed().processes().failures();
+        return nodes.values().stream()
+                .filter(node -> node.region().equals(region) && node.releaseNumber().equals(Optional.of(release)))
+                .map(Node::id)
+                .filter(failures::containsKey)
+                .min(Comparator.naturalOrder())
+                .map(id -> "instance %s is not running: %s".formatted(id, failures.get(id)));
     }
 
     private Condition replicaCondition(Instance instance) {

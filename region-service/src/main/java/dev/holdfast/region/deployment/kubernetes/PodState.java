@@ -15,8 +15,9 @@ import java.util.Optional;
  * @param application the value of the pod's application label
  * @param restarts how many times the container has exited unexpectedly; at least 1 if the kubelet has evicted the pod
  * @param runningSince when the container started; empty if it is not running or the pod is terminating
+ * @param failure why the kubelet cannot start the container, such as {@code ErrImagePull}, and its message
  */
-public record PodState(String name, String application, int restarts, Optional<Instant> runningSince) {
+public record PodState(String name, String application, int restarts, Optional<Instant> runningSince, Optional<String> failure) {
 
     static PodState of(Pod pod) {
         Optional<PodStatus> status = Optional.ofNullable(pod.getStatus());
@@ -39,7 +40,13 @@ public record PodState(String name, String application, int restarts, Optional<I
                 pod.getMetadata().getName(),
                 pod.getMetadata().getLabels().getOrDefault(KubernetesLabels.APPLICATION, ""),
                 restarts,
-                runningSince);
+                runningSince,
+                container
+                        .map(ContainerStatus::getState)
+                        .map(ContainerState::getWaiting)
+                        // A container that is merely being created has no message.
+                        .filter(waiting -> waiting.getMessage() != null)
+                        .map(waiting -> waiting.getReason() + ": " + waiting.getMessage()));
     }
 
     private static boolean hasExited(ContainerStatus container) {

@@ -115,7 +115,7 @@ class KubernetesDeployerTest {
     @Test
     void countsContainerExitsBeforeTheKubeletRestartsThem() {
         createPod("pulling", "Pending", """
-        {"name": "application", "restartCount": 0, "state": {"waiting": {}}}""");
+        {"name": "application", "restartCount": 0, "state": {"waiting": {"reason": "ErrImagePull", "message": "not found"}}}""");
         createPod("exited", "Running", """
         {"name": "application", "restartCount": 0, "state": {"terminated": {}}}""");
         createPod("restarted", "Running", """
@@ -145,6 +145,8 @@ class KubernetesDeployerTest {
                             0,
                             new NodeId("evicted"),
                             1));
+            assertThat(deployer.podStates(SHOP).stream().flatMap(pod -> pod.failure().stream()))
+                    .containsExactly("ErrImagePull: not found");
             assertThat(deployer.podStates(new ClusterId("other"))).isEmpty();
 
             nanos.set(Duration.ofMinutes(1).toNanos());
