@@ -13699,7 +13699,7 @@ components:
           description: "Cumulative number of those attempts with a 5xx status, a gRPC server fault, no response or a broken body. A stream can become an error long after it was counted in `responses`."
         latency:
           $ref: "#/components/schemas/LatencyHistogram"
-          description: "Cumulative distribution of the time to the response headers. An attempt is removed when it becomes an error. It also includes attempts that were abandoned after an unusually long wait, which are not in `responses`."
+          description: "Cumulative distribution of the time until a response other than an error ended or its client disconnected, or until the headers of an event stream or upgraded connection. It also includes attempts that were abandoned after an unusually long wait, which are not in `responses`."
         ejected:
           type: "boolean"
           description: "Whether this gateway has ejected the node."

@@ -73,8 +73,8 @@ class NodeStatisticsIT {
     @CsvSource({"text/plain, 0", "text/event-stream; charset=utf-8, 1"})
     void countsResponseTimeWhenBodyEndsUnlessItIsEventStream(String type, long timesWhileOpen) {
         gateway.declare(TestSettings.withLongTimeouts(false), List.of(node));
-        node.setBehavior((request, response) ->
-                response.header("content-type", type).sendString(Flux.just("part").concatWith(Mono.never())));
+        node.setBehavior((request, response) -> response.header("content-type", type)
+                .sendString(Flux.just("part").concatWith(Mono.never())));
         try (RawClient client = new RawClient(gateway).send(GET)) {
             client.readUntil("part");
 

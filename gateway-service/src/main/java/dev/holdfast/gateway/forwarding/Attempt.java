@@ -1,7 +1,5 @@
 package dev.holdfast.gateway.forwarding;
 
-import org.springframework.http.MediaType;
-import io.netty.util.AsciiString;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_CONN_ATTR;
 
 import dev.holdfast.gateway.activity.NodeStats;
@@ -24,6 +22,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.Http2StreamChannel;
+import io.netty.util.AsciiString;
 import io.netty.util.AttributeKey;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -33,6 +32,7 @@ import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
@@ -269,7 +269,8 @@ final class Attempt implements ResponseHandler.Listener {
     /** The duration of an upgraded connection or an event stream says nothing about the speed of the node. */
     private boolean isEndless() {
         UpstreamResponse received = upstreamResponse;
-        String type = received == null ? null : received.head().responseHeaders().get(HttpHeaderNames.CONTENT_TYPE);
+        String type =
+                received == null ? null : received.head().responseHeaders().get(HttpHeaderNames.CONTENT_TYPE);
         return tunnel != null || AsciiString.containsIgnoreCase(type, MediaType.TEXT_EVENT_STREAM_VALUE);
     }
 

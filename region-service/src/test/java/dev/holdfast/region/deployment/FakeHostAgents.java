@@ -130,7 +130,12 @@ final class FakeHostAgents {
 
             @Override
             public InstanceReport run(NodeId id, InstanceSpec spec) {
-                hostInstances().putIfAbsent(id, downloadFailure.isPresent() ? InstanceReport.State.FETCHING : InstanceReport.State.RUNNING);
+                hostInstances()
+                        .putIfAbsent(
+                                id,
+                                downloadFailure.isPresent()
+                                        ? InstanceReport.State.FETCHING
+                                        : InstanceReport.State.RUNNING);
                 specs.put(id, spec);
                 startedAt.putIfAbsent(id, clock.instant());
                 return report(id);

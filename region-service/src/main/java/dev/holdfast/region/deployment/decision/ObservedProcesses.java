@@ -17,7 +17,10 @@ import java.util.Set;
  * @param occupiedPorts the ports of each host that other processes are known to hold
  */
 public record ObservedProcesses(
-        Map<NodeId, RunningProcess> running, Map<NodeId, String> failures, Map<NodeId, PortState> ports, Map<HostId, Set<Integer>> occupiedPorts) {
+        Map<NodeId, RunningProcess> running,
+        Map<NodeId, String> failures,
+        Map<NodeId, PortState> ports,
+        Map<HostId, Set<Integer>> occupiedPorts) {
 
     public static final ObservedProcesses NONE = new ObservedProcesses(Map.of(), Map.of(), Map.of(), Map.of());
 

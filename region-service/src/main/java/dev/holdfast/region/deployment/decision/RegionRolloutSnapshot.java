@@ -88,7 +88,9 @@ public record RegionRolloutSnapshot(
         return rollout.phase() == Rollout.Phase.ROLLING_BACK
                 && !shiftsTrafficInSteps()
                 && nodes > 0
-                && rollout.previousRelease().filter(before -> countReady(before) == 0).isPresent();
+                && rollout.previousRelease()
+                        .filter(before -> countReady(before) == 0)
+                        .isPresent();
     }
 
     /** Returns whether any instance belongs to a release other than {@code number}. */

@@ -98,7 +98,8 @@ final class ReleaseAnalysis {
         }
         Optional<String> missingTraffic = missingResponses()
                 .map(missing -> region.evidence().startFailure().orElse(missing))
-                .or(this::uncertainErrorRate).or(() -> firstOfQuantiles(this::uncertainLatency));
+                .or(this::uncertainErrorRate)
+                .or(() -> firstOfQuantiles(this::uncertainLatency));
         return uncertainRestarts()
                 .or(this::mostlyErrors)
                 .or(() -> missingTraffic.filter(_ -> requiresTraffic))

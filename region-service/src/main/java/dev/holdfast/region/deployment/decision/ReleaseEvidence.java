@@ -1,8 +1,8 @@
 package dev.holdfast.region.deployment.decision;
 
-import java.util.Optional;
 import dev.holdfast.model.id.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,7 +16,11 @@ import java.util.Set;
  * @param startFailure why an instance of the new release is not running, as its host or kubelet reports
  */
 public record ReleaseEvidence(
-        Observed current, Observed previous, ReleaseStats history, boolean gatewaysReport, Set<NodeId> reportedNodes,
+        Observed current,
+        Observed previous,
+        ReleaseStats history,
+        boolean gatewaysReport,
+        Set<NodeId> reportedNodes,
         Optional<String> startFailure) {
 
     /** The evidence before the first observation. */
@@ -50,7 +54,11 @@ public record ReleaseEvidence(
 
     /** Creates the evidence without a start failure. */
     public ReleaseEvidence(
-            Observed current, Observed previous, ReleaseStats history, boolean gatewaysReport, Set<NodeId> reportedNodes) {
+            Observed current,
+            Observed previous,
+            ReleaseStats history,
+            boolean gatewaysReport,
+            Set<NodeId> reportedNodes) {
         this(current, previous, history, gatewaysReport, reportedNodes, Optional.empty());
     }
 

@@ -66,7 +66,8 @@ public final class TrafficWeights {
             return (int) Math.round((double) FULL_SHARE * ofNewRelease / all);
         }
         boolean hasWeight = region.replicas().stream()
-                .anyMatch(replica -> replica.release() == region.release() && weights.getOrDefault(replica.node(), 0) > 0);
+                .anyMatch(replica ->
+                        replica.release() == region.release() && weights.getOrDefault(replica.node(), 0) > 0);
         return hasWeight ? region.rollout().actualShare() : 0;
     }
 

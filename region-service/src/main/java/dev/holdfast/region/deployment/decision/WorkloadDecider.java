@@ -193,7 +193,8 @@ public final class WorkloadDecider {
     private Optional<String> startFailure(RegionId region, long release) {
         Map<NodeId, String> failures = snapshot.observed().processes().failures();
         return nodes.values().stream()
-                .filter(node -> node.region().equals(region) && node.releaseNumber().equals(Optional.of(release)))
+                .filter(node ->
+                        node.region().equals(region) && node.releaseNumber().equals(Optional.of(release)))
                 .map(Node::id)
                 .filter(failures::containsKey)
                 .min(Comparator.naturalOrder())

@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param runningSince when the container started; empty if it is not running or the pod is terminating
  * @param failure why the kubelet cannot start the container, such as {@code ErrImagePull}, and its message
  */
-public record PodState(String name, String application, int restarts, Optional<Instant> runningSince, Optional<String> failure) {
+public record PodState(
+        String name, String application, int restarts, Optional<Instant> runningSince, Optional<String> failure) {
 
     static PodState of(Pod pod) {
         Optional<PodStatus> status = Optional.ofNullable(pod.getStatus());
