@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides the lifecycle of the instances of an application and their nodes. Instances of new releases are created and
@@ -190,15 +191,15 @@ public final class WorkloadDecider {
                         .withStartFailure(startFailure(region, deployed.newest().number())));
     }
 
+    /** A pod that has never been ready may have no node, so the release is identified by the prefix of the name. */
     private Optional<String> startFailure(RegionId region, long release) {
-        Map<NodeId, String> failures = snapshot.observed().processes().failures();
-        return nodes.values().stream()
-                .filter(node ->
-                        node.region().equals(region) && node.releaseNumber().equals(Optional.of(release)))
-                .map(Node::id)
-                .filter(failures::containsKey)
-                .min(Comparator.naturalOrder())
-                .map(id -> "instance %s is not running: %s".formatted(id, failures.get(id)));
+        String prefix = snapshot.cluster() + "-" + release + "-";
+        return snapshot.observed().processes().failures().entrySet().stream()
+                .filter(failure -> failure.getKey().value().startsWith(prefix))
+                .filter(failure -> Stream.ofNullable(nodes.get(failure.getKey()))
+                        .allMatch(node -> node.region().equals(region)))
+                .min(Map.Entry.comparingByKey())
+                .map(failure -> "instance %s is not running: %s".formatted(failure.getKey(), failure.getValue()));
     }
 
     private Condition replicaCondition(Instance instance) {
