@@ -57,7 +57,7 @@ public final class DeploymentProgress {
         return List.of("ROLLING_BACK", "ROLLED_BACK").contains(text(region, "phase"));
     }
 
-    /** The share is also 0 while no instance of either release is ready. */
+    /** A share of 0 is not enough while the previous release has no ready instance. */
     private static boolean hasReturned(JsonNode region) {
         boolean awaitsInstances = text(region, "phase").equals("ROLLING_BACK")
                 && text(region, "ready").equals("0");
