@@ -59,6 +59,7 @@
 ---
 apiVersion: v1
 kind: Secret
+type: {{ include "holdfast.generatedSecretType" $secret }}
 metadata:
   {{- include "holdfast.metadata" $secret | nindent 2 }}
   annotations:
@@ -104,7 +105,7 @@ spec:
 {{- end }}
 apiVersion: v1
 kind: Secret
-type: kubernetes.io/tls
+type: {{ include "holdfast.generatedSecretType" (merge (dict "type" "kubernetes.io/tls") $secret) }}
 metadata:
   {{- include "holdfast.metadata" $secret | nindent 2 }}
   annotations:

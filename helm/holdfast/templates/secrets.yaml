@@ -1,3 +1,25 @@
+{{- /* Not empty if the chart is rendered without access to the cluster. With access, even an empty list has fields. */}}
+{{- define "holdfast.offline" }}
+  {{- if not (lookup "v1" "Secret" .Release.Namespace "") }}true{{ end }}
+{{- end }}
+
+{{- /*
+The `type` of a Secret that contains a generated value. A rendering that cannot read the current value gets a type of its
+own. Types are immutable, so it can create the Secret but not overwrite it (ADR 65). Takes the arguments of
+holdfast.metadata, and optionally the usual `type`.
+*/}}
+{{- define "holdfast.generatedSecretType" }}
+  {{- $metadata := include "holdfast.metadata" . | fromYaml }}
+  {{- $existing := lookup "v1" "Secret" $metadata.namespace $metadata.name }}
+  {{- if $existing }}
+    {{- $existing.type }}
+  {{- else if include "holdfast.offline" .root }}
+    {{- print "holdfast.dev/create-only-" (randAlphaNum 12 | lower) }}
+  {{- else }}
+    {{- .type | default "Opaque" }}
+  {{- end }}
+{{- end }}
+
 {{- /* The hashes of a list of tokens, as the value of a Secret's key. */}}
 {{- define "holdfast.hashes" }}
   {{- $hashes := list }}
@@ -44,6 +66,7 @@ The keys of one token. Its previous and next values are accepted too, so pods ca
 ---
 apiVersion: v1
 kind: Secret
+type: {{ include "holdfast.generatedSecretType" . }}
 metadata:
   {{- include "holdfast.metadata" . | nindent 2 }}
   annotations:
@@ -70,11 +93,17 @@ data:
 ---
 apiVersion: v1
 kind: Secret
+type: {{ include "holdfast.generatedSecretType" $secret }}
 metadata:
   {{- include "holdfast.metadata" $secret | nindent 2 }}
   annotations:
+    {{- if include "holdfast.offline" . }}
+    {{- /* Argo CD deletes and recreates a hook at each synchronization. */}}
+    helm.sh/resource-policy: keep
+    {{- else }}
     {{- /* A hook is not part of the release, so a rollback cannot replace a rotated key with the retired one. */}}
     helm.sh/hook: pre-install,pre-upgrade
+    {{- end }}
 data:
   store-encryption-keys: {{ randAlphaNum 40 | b64enc | quote }}
   {{- end }}

@@ -340,6 +340,24 @@ class HelmValuesIT {
                 .doesNotContain("kind: Secret", "ClusterRole", "component: store\n");
     }
 
+    /** The API server rejects a change of a Secret's type. */
+    @Test
+    void renderingsWithoutClusterAccessDifferOnlyInSecretsOfDifferentTypes() throws Exception {
+        List<String> first = List.of(SHELL.run(TEMPLATE).split("\n---\n", -1));
+        List<String> second = List.of(SHELL.run(TEMPLATE).split("\n---\n", -1));
+
+        assertThat(second)
+                .filteredOn(manifest -> !first.contains(manifest))
+                .anyMatch(manifest -> manifest.contains("store-encryption-keys: "))
+                .allSatisfy(manifest -> {
+                    assertThat(manifest).contains("\nkind: Secret\n").doesNotContain("helm.sh/hook");
+                    assertThat(manifest.lines())
+                            .filteredOn(line -> line.startsWith("type: "))
+                            .singleElement()
+                            .matches(type -> first.stream().noneMatch(other -> other.contains(type)));
+                });
+    }
+
     @Test
     void derivesTheSameTokenHashesAsGenerateSecrets(@TempDir Path directory) throws Exception {
         String secret = SHELL.run(TEMPLATE + "--show-only templates/secrets.yaml");
