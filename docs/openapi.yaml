@@ -9862,6 +9862,42 @@ components:
           $ref: "#/components/schemas/NodeConditions"
           description: "Conditions that affect failover and that health checks do not see."
       description: "A node's report on writes that other nodes may lack, and on how long it may continue to accept writes."
+    DatabasePatch:
+      type: "object"
+      properties:
+        owner:
+          type:
+          - "string"
+          - "null"
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,62}$"
+          description: "Role that owns the database. If absent, a new database belongs to the superuser, and an existing one keeps its owner."
+        extensions:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,62}$"
+          maxItems: 50
+          description: "Extensions to create, with those that they require. They are never updated or dropped. Defaults to none."
+      description: "A merge patch of `DatabaseSpec`. `null` resets a field."
+    DatabaseSpec:
+      type: "object"
+      properties:
+        owner:
+          type: "string"
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,62}$"
+          description: "Role that owns the database. If absent, a new database belongs to the superuser, and an existing one keeps its owner."
+        extensions:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,62}$"
+          maxItems: 50
+          description: "Extensions to create, with those that they require. They are never updated or dropped. Defaults to none."
+      description: "A database that Holdfast creates if it is missing."
     DegradeRequest:
       type: "object"
       properties:
@@ -12708,6 +12744,43 @@ components:
       required:
       - "type"
       description: "A cluster of interchangeable HTTP servers, all of which serve unless they are spares."
+    InitdbOptions:
+      type: "object"
+      properties:
+        locale:
+          type: "string"
+          pattern: "^[A-Za-z][A-Za-z0-9_.@=;-]{0,99}$"
+          description: "Name of the locale, such as `en_US.UTF-8` for `LIBC`, `de-DE` for `ICU`, or `C.UTF-8` for `BUILTIN`. It must be available on every node."
+        localeProvider:
+          type: "string"
+          enum:
+          - "LIBC"
+          - "ICU"
+          - "BUILTIN"
+          description: "Library that sorts and classifies text. `ICU` requires PostgreSQL 15, and `BUILTIN` PostgreSQL 17. Defaults to `LIBC`."
+      required:
+      - "locale"
+      description: "The locale with which a cluster is initialized, and which its databases inherit."
+    InitdbOptionsPatch:
+      type: "object"
+      properties:
+        locale:
+          type:
+          - "string"
+          - "null"
+          pattern: "^[A-Za-z][A-Za-z0-9_.@=;-]{0,99}$"
+          description: "Name of the locale, such as `en_US.UTF-8` for `LIBC`, `de-DE` for `ICU`, or `C.UTF-8` for `BUILTIN`. It must be available on every node."
+        localeProvider:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "LIBC"
+          - "ICU"
+          - "BUILTIN"
+          - null
+          description: "Library that sorts and classifies text. `ICU` requires PostgreSQL 15, and `BUILTIN` PostgreSQL 17. Defaults to `LIBC`."
+      description: "A merge patch of `InitdbOptions`. `null` resets a field."
     JobProgress:
       type: "object"
       properties:
@@ -14437,6 +14510,41 @@ components:
             maxLength: 1000
           maxProperties: 200
           description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+        roles:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            oneOf:
+            - $ref: "#/components/schemas/RolePatch"
+            - type: "null"
+          maxProperties: 100
+          description: "Roles by name. Removing one leaves the role unchanged. Defaults to none."
+        databases:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            oneOf:
+            - $ref: "#/components/schemas/DatabasePatch"
+            - type: "null"
+          maxProperties: 100
+          description: "Databases by name. Removing one leaves the database unchanged. Defaults to none."
+        hba:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            pattern: "^(?:(local|host[a-z]* +[!-~]+)( +[!-~]+){3,40})$"
+            maxLength: 1000
+          maxItems: 100
+          description: "`pg_hba.conf` records for clients on all servers, in order. They follow the records of Holdfast and of the agent's settings. Defaults to none."
+        initdb:
+          description: "The locale, which cannot change once the cluster has a primary. If absent, a new cluster has the locale `C`."
+          oneOf:
+          - $ref: "#/components/schemas/InitdbOptionsPatch"
+          - type: "null"
         backup:
           description: "Backups and WAL archiving. Disabled by default."
           oneOf:
@@ -14517,6 +14625,35 @@ components:
             maxLength: 1000
           maxProperties: 200
           description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+        roles:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            $ref: "#/components/schemas/RoleSpec"
+          maxProperties: 100
+          description: "Roles by name. Removing one leaves the role unchanged. Defaults to none."
+        databases:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            $ref: "#/components/schemas/DatabaseSpec"
+          maxProperties: 100
+          description: "Databases by name. Removing one leaves the database unchanged. Defaults to none."
+        hba:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            pattern: "^(?:(local|host[a-z]* +[!-~]+)( +[!-~]+){3,40})$"
+            maxLength: 1000
+          maxItems: 100
+          description: "`pg_hba.conf` records for clients on all servers, in order. They follow the records of Holdfast and of the agent's settings. Defaults to none."
+        initdb:
+          $ref: "#/components/schemas/InitdbOptions"
+          description: "The locale, which cannot change once the cluster has a primary. If absent, a new cluster has the locale `C`."
         backup:
           $ref: "#/components/schemas/BackupSettings"
           description: "Backups and WAL archiving. Disabled by default."
@@ -16205,6 +16342,88 @@ components:
           minimum: 0
           description: "Retries per second allowed regardless of traffic. Defaults to `3`."
       description: "A merge patch of `Retries`. `null` resets a field."
+    RolePatch:
+      type: "object"
+      properties:
+        password:
+          type:
+          - "string"
+          - "null"
+          description: "Password of the role. Returned as `***`, which keeps the stored one. If absent, the role's password is left unchanged."
+        login:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the role can log in. Defaults to `true`."
+        createDatabase:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the role can create databases. Defaults to `false`."
+        createRole:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the role can create other roles. Defaults to `false`."
+        replication:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the role can stream changes, as change data capture does. Defaults to `false`."
+        connectionLimit:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          minimum: 0
+          description: "Maximum number of concurrent connections to each server. Defaults to no limit."
+        memberOf:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            maxLength: 50
+            minLength: 0
+            pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,62}$"
+          maxItems: 50
+          description: "All roles of which this role is a member, such as `pg_monitor`. Other memberships are revoked. If absent, memberships are left unchanged."
+      description: "A merge patch of `RoleSpec`. `null` resets a field."
+    RoleSpec:
+      type: "object"
+      properties:
+        password:
+          type: "string"
+          description: "Password of the role. Returned as `***`, which keeps the stored one. If absent, the role's password is left unchanged."
+        login:
+          type: "boolean"
+          description: "Whether the role can log in. Defaults to `true`."
+        createDatabase:
+          type: "boolean"
+          description: "Whether the role can create databases. Defaults to `false`."
+        createRole:
+          type: "boolean"
+          description: "Whether the role can create other roles. Defaults to `false`."
+        replication:
+          type: "boolean"
+          description: "Whether the role can stream changes, as change data capture does. Defaults to `false`."
+        connectionLimit:
+          type: "integer"
+          format: "int32"
+          minimum: 0
+          description: "Maximum number of concurrent connections to each server. Defaults to no limit."
+        memberOf:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            maxLength: 50
+            minLength: 0
+            pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,62}$"
+          maxItems: 50
+          description: "All roles of which this role is a member, such as `pg_monitor`. Other memberships are revoked. If absent, memberships are left unchanged."
+      description: "A PostgreSQL role that Holdfast creates and keeps as declared."
     RollingRestartRequest:
       type: "object"
       properties:

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CheckRequest;
+import dev.holdfast.api.agent.ObjectsRequest;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
@@ -45,6 +46,7 @@ class WireFormatTest {
                         "command", AgentCommand.class,
                         "check", CheckRequest.class,
                         "reload", ReloadRequest.class,
+                        "objects", ObjectsRequest.class,
                         "job", JobRequest.class,
                         "instance", InstanceSpec.class));
     }

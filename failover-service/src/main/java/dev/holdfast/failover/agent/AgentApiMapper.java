@@ -61,7 +61,8 @@ final class AgentApiMapper {
     /** Returns the API action for a command, or empty if its upstream node is no longer declared. */
     static Optional<CommandAction> toAction(NodeCommand command, Function<NodeId, Optional<Endpoint>> addresses) {
         return switch (command) {
-            case NodeCommand.Create create -> Optional.of(new CommandAction.Create(create.parameters()));
+            case NodeCommand.Create create ->
+                Optional.of(new CommandAction.Create(create.parameters(), create.initdb()));
             case NodeCommand.Detach detach -> Optional.of(new CommandAction.Detach(detach.syncQuorum()));
             case NodeCommand.Prepare prepare -> Optional.of(new CommandAction.Prepare(prepare.syncQuorum()));
             case NodeCommand.Promote promote -> Optional.of(new CommandAction.Promote(promote.syncQuorum()));

@@ -12,6 +12,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.objects.InitdbOptions;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -217,5 +218,9 @@ public record PrimaryDecisionInput(
 
     Map<String, String> parameters() {
         return cluster.cluster().spec().effectiveParameters();
+    }
+
+    Optional<InitdbOptions> initdb() {
+        return cluster.cluster().spec().as(PostgresClusterSpec.class).flatMap(PostgresClusterSpec::initdb);
     }
 }

@@ -320,7 +320,10 @@ final class PrimarySupervisor implements AutoCloseable {
                 }
             }
             case BootstrapDecision.Create ignored ->
-                dispatch(bootstrapDecision.command(input.parameters()).stream().toList(), context);
+                dispatch(
+                        bootstrapDecision.command(input.parameters(), input.initdb()).stream()
+                                .toList(),
+                        context);
             case BootstrapDecision.Start ignored ->
                 dispatch(bootstrapDecision.command().stream().toList(), context);
             case BootstrapDecision.Adopt ignored ->

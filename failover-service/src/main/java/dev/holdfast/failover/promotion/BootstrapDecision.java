@@ -8,6 +8,7 @@ import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.objects.InitdbOptions;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
@@ -260,8 +261,14 @@ public sealed interface BootstrapDecision {
 
     /** Like {@link #command()}; a new database starts with these server parameters. */
     default Optional<NodeCommand> command(Map<String, String> parameters) {
+        return command(parameters, Optional.empty());
+    }
+
+    /** Like {@link #command(Map)}; a new database has this locale. */
+    default Optional<NodeCommand> command(Map<String, String> parameters, Optional<InitdbOptions> initdb) {
         return switch (this) {
-            case Create create -> Optional.of(new NodeCommand.Create(create.node(), create.fencingToken(), parameters));
+            case Create create ->
+                Optional.of(new NodeCommand.Create(create.node(), create.fencingToken(), parameters, initdb));
             case Start(var node, var token, var leased) ->
                 Optional.of(leased ? new NodeCommand.Release(node, token) : new NodeCommand.Resume(node, token));
             case Adopt _ -> Optional.empty();

@@ -19,6 +19,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.objects.RoleSpec;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
@@ -180,6 +181,11 @@ final class FakeClusters {
     /** Sets the cluster's PostgreSQL parameters. */
     void declareParameters(ClusterId cluster, Map<String, String> parameters) {
         declare(cluster, POSTGRES.withParameters(parameters));
+    }
+
+    /** Sets the cluster's roles and its {@code pg_hba.conf} records. */
+    void declareObjects(ClusterId cluster, Map<String, RoleSpec> roles, List<String> hba) {
+        declare(cluster, POSTGRES.withRoles(roles).withHba(hba));
     }
 
     /** Sets the cluster's backups and how it gets its first database. */

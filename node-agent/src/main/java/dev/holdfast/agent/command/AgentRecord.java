@@ -3,6 +3,8 @@ package dev.holdfast.agent.command;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
@@ -114,6 +116,20 @@ public record AgentRecord(
 
     public boolean servesAsPrimary() {
         return assignment.filter(RoleAssignment::servesAsPrimary).isPresent();
+    }
+
+    /**
+     * Checks that a request is addressed to this node.
+     *
+     * @throws ProblemException with {@code wrong-node} if it is not
+     */
+    public void requireNode(ClusterId requestedCluster, NodeId requestedNode) {
+        if (!requestedCluster.equals(cluster) || !requestedNode.equals(node)) {
+            throw new ProblemException(
+                    ProblemCode.WRONG_NODE,
+                    "The request is for node " + requestedNode + " of cluster " + requestedCluster
+                            + ". This is the agent of node " + node + " of cluster " + cluster + ".");
+        }
     }
 
     public boolean mayBePromoted() {

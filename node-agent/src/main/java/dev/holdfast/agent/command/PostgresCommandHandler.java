@@ -72,12 +72,12 @@ public final class PostgresCommandHandler implements CommandHandler {
             engine.cancelPromotion();
         }
         return switch (command.action()) {
-            case CommandAction.Create(var parameters) -> {
+            case CommandAction.Create(var parameters, var initdb) -> {
                 if (record.assignment().isPresent() && !engine.hasData()) {
                     throw new PostgresException("No database is created, because this node had a database. Mount its"
                             + " volume, or move the agent's state directory aside to start over");
                 }
-                yield primaryResult(engine.create(parameters));
+                yield primaryResult(engine.create(parameters, initdb));
             }
             case CommandAction.Restore(var job, var parameters, var quorum) ->
                 primaryResult(engine.installRestore(job, parameters, quorum));

@@ -53,7 +53,12 @@ import org.springframework.web.client.RestClient;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = AgentConfiguration.HOST, havingValue = "false", matchIfMissing = true)
 @EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class})
-@ComponentScan({"dev.holdfast.agent.backup", "dev.holdfast.agent.control", "dev.holdfast.agent.probe"})
+@ComponentScan({
+    "dev.holdfast.agent.backup",
+    "dev.holdfast.agent.control",
+    "dev.holdfast.agent.objects",
+    "dev.holdfast.agent.probe"
+})
 class AgentConfiguration {
 
     /** The property that selects host mode. */

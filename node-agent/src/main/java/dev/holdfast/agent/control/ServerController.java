@@ -1,16 +1,11 @@
 package dev.holdfast.agent.control;
 
-import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
-import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.id.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -40,7 +35,7 @@ class ServerController {
             description = "Runs one SELECT that returns one row, with read-only privileges. A standby first replays"
                     + " WAL up to the LSN in `after`. Responds when the query has completed or failed.")
     CheckResponse check(@Valid @RequestBody CheckRequest request) throws InterruptedException {
-        requireThisNode(request.cluster(), request.node());
+        executor.record().requireNode(request.cluster(), request.node());
         return engine.check(request);
     }
 
@@ -49,17 +44,7 @@ class ServerController {
             summary = "Reload the PostgreSQL configuration",
             description = "The response lists invalid settings, for which the server keeps its previous values.")
     ReloadResponse reload(@Valid @RequestBody ReloadRequest request) throws InterruptedException {
-        requireThisNode(request.cluster(), request.node());
+        executor.record().requireNode(request.cluster(), request.node());
         return engine.reload();
-    }
-
-    private void requireThisNode(ClusterId cluster, NodeId node) {
-        AgentRecord record = executor.record();
-        if (!cluster.equals(record.cluster()) || !node.equals(record.node())) {
-            throw new ProblemException(
-                    ProblemCode.WRONG_NODE,
-                    "The request is for node " + node + " of cluster " + cluster + ". This is the agent of node "
-                            + record.node() + " of cluster " + record.cluster() + ".");
-        }
     }
 }

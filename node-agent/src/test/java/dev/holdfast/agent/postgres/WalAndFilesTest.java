@@ -111,6 +111,25 @@ class WalAndFilesTest {
         assertThat(HbaBlock.blocksClients(open)).isFalse();
     }
 
+    /** The chart requires TLS with a record in the agent's settings. */
+    @Test
+    void declaredHbaRecordsSurviveRewritesAndFollowThoseOfTheAgent() {
+        String block = hbaBlock("", true);
+        String declared = HbaBlock.withDeclared(block, List.of("host all all all md5"));
+
+        assertThat(declared).containsSubsequence("host all all all reject\n", "hostnossl", "md5", "# END");
+        assertThat(hbaBlock(HbaBlock.withCandidates(declared, List.of("invalid")), true))
+                .isEqualTo(declared);
+        assertThat(HbaBlock.blocksClients(
+                        hbaBlock(HbaBlock.withDeclared(block, List.of("host all all all reject")), false)))
+                .isFalse();
+    }
+
+    private static String hbaBlock(String file, boolean clientsBlocked) {
+        List<String> clients = List.of("hostnossl all all all reject");
+        return HbaBlock.applyTo(file, "holdfast", false, List.of("samenet"), clients, clientsBlocked);
+    }
+
     @Test
     void hbaBlockPreservesUserRecords() {
         String users = "# mine\nlocal all all peer\nhost all all 10.0.0.0/8 scram-sha-256\n";

@@ -35,6 +35,7 @@ public final class PostgresValidator {
                 "failover.verification.checks", policy.verification().checks(), violations);
         declared.backup().ifPresent(backup -> BackupValidator.check(backup, declared.parameters(), violations));
         PoolerValidator.check(declared, violations);
+        ObjectsValidator.check(declared, violations);
         checkListeners(id, declared.listeners(), existing, violations);
         declared.parameters().forEach((name, value) -> {
             String field = "parameters." + name;

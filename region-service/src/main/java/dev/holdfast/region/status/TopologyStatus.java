@@ -20,6 +20,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.region.declaration.NodeMapper;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +50,17 @@ public final class TopologyStatus {
         return new NodeView(node.id(), node.version(), NodeMapper.toDeclaration(node), status);
     }
 
-    public static ClusterStatus ofCluster(ClusterSnapshot cluster, Optional<GlobalPause> globalPause) {
+    /** Returns the status of the cluster, whose conditions end with {@code objectsApplied} if that is present. */
+    public static ClusterStatus ofCluster(
+            ClusterSnapshot cluster, Optional<GlobalPause> globalPause, Optional<Condition> objectsApplied) {
         boolean needsPrimary = cluster.cluster().spec().hasPrimary();
+        List<Condition> conditions = new ArrayList<>();
+        conditions.add(needsPrimary ? primaryReady(cluster) : anyNodeReady(cluster));
+        conditions.add(healthy(cluster.nodes(), cluster.health()));
+        objectsApplied.ifPresent(conditions::add);
         return new ClusterStatus(
                 cluster.cluster().version(),
-                List.of(
-                        needsPrimary ? primaryReady(cluster) : anyNodeReady(cluster),
-                        healthy(cluster.nodes(), cluster.health())),
+                List.copyOf(conditions),
                 cluster.cluster().spec().redundancy(),
                 cluster.nodes().stream().map(node -> nodeView(node, cluster)).toList(),
                 cluster.primary().map(primary -> PrimaryView.of(globalPause, primary)));

@@ -14,6 +14,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.objects.ObjectsState;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -28,6 +29,7 @@ import dev.holdfast.region.declaration.ClusterValidator;
 import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.declaration.ExistingResources;
 import dev.holdfast.region.declaration.NodeMapper;
+import dev.holdfast.region.declaration.ObjectsValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
@@ -78,7 +80,7 @@ final class ClusterService {
                 cluster.id(),
                 cluster.version(),
                 toDeclaration(cluster, declaredNodes(nodes, dynamicNodeIds(view, cluster.id(), nodes))),
-                TopologyStatus.ofCluster(snapshot, view.globalPause()));
+                TopologyStatus.ofCluster(snapshot, view.globalPause(), ObjectsState.conditionOf(view, snapshot)));
     }
 
     /**
@@ -114,6 +116,7 @@ final class ClusterService {
                 id, declared, existingResources(change, declared).withDynamicNodes(dynamicNodes), violations);
         before.map(snapshot -> snapshot.withNodes(declaredNodes(snapshot.nodes(), dynamicNodes)))
                 .ifPresent(snapshot -> PrimaryValidator.check(snapshot, declared, violations));
+        before.ifPresent(snapshot -> ObjectsValidator.checkLocale(snapshot, declared, violations));
         declared.backup().ifPresent(backup -> {
             BackupValidator.checkUnshared(new BackupLocation(id, backup), change.clusters(), violations);
             existing.flatMap(cluster -> cluster.spec().backup())

@@ -7,10 +7,12 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.objects.InitdbOptions;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -43,11 +45,19 @@ import java.util.UUID;
 })
 public sealed interface CommandAction {
 
-    /** Initializes a new database system in an empty data directory and starts it as the primary. */
-    record Create(Map<String, String> parameters) implements CommandAction {
+    /**
+     * Initializes a new database system in an empty data directory and starts it as the primary.
+     *
+     * @param initdb the locale; empty for {@code C}
+     */
+    record Create(Map<String, String> parameters, Optional<@Valid InitdbOptions> initdb) implements CommandAction {
 
         public Create {
             parameters = Map.copyOf(requireNonNullElse(parameters, Map.of()));
+        }
+
+        public Create(Map<String, String> parameters) {
+            this(parameters, Optional.empty());
         }
 
         public Create() {

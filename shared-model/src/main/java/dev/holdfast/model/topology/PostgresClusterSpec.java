@@ -6,6 +6,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.objects.DatabaseSpec;
+import dev.holdfast.model.objects.HbaRecords;
+import dev.holdfast.model.objects.InitdbOptions;
+import dev.holdfast.model.objects.ObjectNames;
+import dev.holdfast.model.objects.RoleSpec;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.model.policy.Pooler;
@@ -31,6 +36,12 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param listeners TCP ports that the gateways open for this cluster. Defaults to none.
  * @param failover failover policy
  * @param parameters PostgreSQL parameters for all servers, by name. Defaults to none.
+ * @param roles roles by name. Removing one leaves the role unchanged. Defaults to none.
+ * @param databases databases by name. Removing one leaves the database unchanged. Defaults to none.
+ * @param hba {@code pg_hba.conf} records for clients on all servers, in order. They follow the records of Holdfast and of
+ *     the agent's settings. Defaults to none.
+ * @param initdb the locale, which cannot change once the cluster has a primary. If absent, a new cluster has the locale
+ *     {@code C}.
  * @param backup backups and WAL archiving. Disabled by default.
  * @param bootstrap what happens if no node has a database. {@code INITDB} creates an empty one, and {@code RESTORE}
  *     waits for a restore. Defaults to {@code INITDB}.
@@ -53,6 +64,21 @@ public record PostgresClusterSpec(
                         @NotNull @Size(max = MAX_VALUE_LENGTH) String>
                 parameters,
 
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = MAX_OBJECTS)
+        Map<@Pattern(regexp = ObjectNames.PATTERN, message = ObjectNames.MESSAGE) String, @NotNull @Valid RoleSpec>
+                roles,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = MAX_OBJECTS)
+        Map<@Pattern(regexp = ObjectNames.PATTERN, message = ObjectNames.MESSAGE) String, @NotNull @Valid DatabaseSpec>
+                databases,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = MAX_OBJECTS)
+        List<
+                        @NotNull @Size(max = MAX_VALUE_LENGTH)
+                        @Pattern(regexp = HbaRecords.PATTERN, message = HbaRecords.MESSAGE) String>
+                hba,
+
+        Optional<@Valid InitdbOptions> initdb,
         Optional<@Valid BackupSettings> backup,
         Bootstrap bootstrap,
 
@@ -67,6 +93,9 @@ public record PostgresClusterSpec(
 
     /** Sufficient in practice; PostgreSQL has between 300 and 400 parameters in total. */
     public static final int MAX_PARAMETERS = 200;
+
+    /** Applies to each of roles, databases and {@code pg_hba.conf} records. */
+    public static final int MAX_OBJECTS = 100;
 
     /** In characters. */
     public static final int MAX_VALUE_LENGTH = 1000;
@@ -96,6 +125,14 @@ public record PostgresClusterSpec(
         nodes = requireNonNullElse(nodes, List.of());
         // A value may be null in the document. Validation reports that later.
         parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));
+        roles = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(roles, Map.of())));
+        databases = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(databases, Map.of())));
+        hba = requireNonNullElse(hba, List.of());
+    }
+
+    /** Returns whether the cluster declares a role, a database, a {@code pg_hba.conf} record or a locale. */
+    public boolean declaresObjects() {
+        return !roles.isEmpty() || !databases.isEmpty() || !hba.isEmpty() || initdb.isPresent();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.holdfast.failover.promotion.model;
 
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.objects.InitdbOptions;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -17,7 +18,9 @@ public sealed interface NodeCommand {
     FencingToken fencingToken();
 
     /** Creates a new, empty database and runs it as the primary. */
-    record Create(NodeId node, FencingToken fencingToken, Map<String, String> parameters) implements NodeCommand {}
+    record Create(
+            NodeId node, FencingToken fencingToken, Map<String, String> parameters, Optional<InitdbOptions> initdb)
+            implements NodeCommand {}
 
     /** Durably stops streaming, reports the position reached, and prepares for promotion with these settings. */
     record Detach(NodeId node, FencingToken fencingToken, SyncQuorum syncQuorum) implements NodeCommand {}

@@ -6,6 +6,7 @@ import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
+import dev.holdfast.agent.postgres.config.HbaBlock;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import java.io.IOException;
@@ -158,6 +159,10 @@ public final class StagedRestore {
             if (settings.configuration().isEmpty() && Files.notExists(copy.resolve(name))) {
                 DurableFile.write(copy.resolve(name), "");
             }
+        }
+        if (settings.configuration().isEmpty() && !local.dataDirectory().mayExist()) {
+            // The backup may come from a cluster that declared other records.
+            restored.writeHba(HbaBlock.withDeclared(restored.readHba(), List.of()));
         }
         restored.disableInheritedCommands(settings.configuration().isEmpty());
         restored.markCloned(settings.node(), Optional.empty());

@@ -276,6 +276,27 @@ public final class DataDirectory {
     }
 
     /**
+     * Returns the content of {@code pg_hba.conf}, with one character for each byte.
+     *
+     * @throws PostgresException if the file is missing or unreadable
+     */
+    public String readHba() throws PostgresException {
+        return runFileOperation("read pg_hba.conf", () -> readBytewise(configuration.resolve("pg_hba.conf")));
+    }
+
+    /**
+     * Replaces {@code pg_hba.conf} atomically with content in the form of {@link #readHba}.
+     *
+     * @throws PostgresException if the file is missing or cannot be replaced
+     */
+    public void writeHba(String content) throws PostgresException {
+        runFileOperation("write pg_hba.conf", () -> {
+            writeBytewise(configuration.resolve("pg_hba.conf"), content);
+            return path;
+        });
+    }
+
+    /**
      * Returns the modification times of the main configuration files, which are empty for a missing file.
      *
      * @throws PostgresException if a time cannot be read for another reason than a missing file

@@ -23,7 +23,47 @@ public final class HbaBlock {
     /** Marks the configured records, so that a final reject among them is not mistaken for {@link #REJECT_HOSTS}. */
     private static final String CLIENT_SUFFIX = " # holdfast.agent.postgres.hba";
 
+    /** Marks the records that the cluster declares. The file is their only copy on the node, so clones inherit them. */
+    private static final String DECLARED_SUFFIX = " # declared for the cluster";
+
+    /** Marks records that the server has not checked yet. Every other change of the block drops them. */
+    private static final String CANDIDATE_SUFFIX = " # being validated";
+
     private HbaBlock() {}
+
+    /** Returns the file with these declared records at the end of its block, and without candidates. */
+    public static String withDeclared(String file, List<String> records) {
+        return replace(withCandidates(file, List.of()), DECLARED_SUFFIX, records);
+    }
+
+    /** Returns the file with these candidates at the end of its block, where a server can check their syntax. */
+    public static String withCandidates(String file, List<String> records) {
+        return replace(file, CANDIDATE_SUFFIX, records);
+    }
+
+    /** Returns whether the file has the agent's block. */
+    public static boolean hasBlock(String file) {
+        return file.lines().anyMatch(BEGIN::equals) && file.lines().anyMatch(END::equals);
+    }
+
+    /** Returns whether {@link #withDeclared} wrote the line. */
+    public static boolean isDeclared(String line) {
+        return line.endsWith(DECLARED_SUFFIX);
+    }
+
+    /** Returns whether {@link #withCandidates} wrote the line. */
+    public static boolean isCandidate(String line) {
+        return line.endsWith(CANDIDATE_SUFFIX);
+    }
+
+    private static String replace(String file, String suffix, List<String> records) {
+        List<String> lines = new ArrayList<>(file.lines().toList());
+        lines.removeIf(line -> line.endsWith(suffix));
+        lines.addAll(
+                lines.contains(END) ? lines.indexOf(END) : lines.size(),
+                records.stream().map(record -> record + suffix).toList());
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
 
     /** Returns whether the file rejects all connections except those of the agents. */
     public static boolean blocksClients(String file) {
@@ -37,7 +77,7 @@ public final class HbaBlock {
     }
 
     /**
-     * Returns the file content with an updated block.
+     * Returns the file content with an updated block, which keeps its declared records.
      *
      * @param role of the agents
      * @param tls whether the agents and standbys must use TLS
@@ -64,6 +104,7 @@ public final class HbaBlock {
             block.add(REJECT_HOSTS);
         }
         clients.forEach(client -> block.add(client + CLIENT_SUFFIX));
+        file.lines().filter(HbaBlock::isDeclared).forEach(block::add);
         block.add(END);
         return block.stream().collect(Collectors.joining("\n", "", "\n")) + removeBlock(file);
     }
@@ -76,7 +117,7 @@ public final class HbaBlock {
                 inside = true;
             } else if (inside && line.equals(END)) {
                 inside = false;
-            } else if (!inside) {
+            } else if (!inside && !isDeclared(line) && !isCandidate(line)) {
                 userLines.add(line);
             }
         }

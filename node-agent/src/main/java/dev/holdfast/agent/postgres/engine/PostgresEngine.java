@@ -36,6 +36,7 @@ import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.objects.InitdbOptions;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
@@ -89,6 +90,9 @@ public final class PostgresEngine {
     private final DurabilityAudit audit;
     private final FailoverPrerequisites prerequisites;
     private volatile Optional<Integer> diskUsedPercent = Optional.empty();
+    private volatile Optional<InitdbError> initdbError = Optional.empty();
+
+    private record InitdbError(InitdbOptions options, String message) {}
 
     private PostgresEngine(
             EngineSettings settings, PostgresBinaries binaries, Poller poller, InstantSource clock, Runnable onChange) {
@@ -141,7 +145,8 @@ public final class PostgresEngine {
      *     {@code initdb} has succeeded
      * @throws InterruptedException if interrupted while {@code initdb} runs or the server starts
      */
-    public ActionResult create(Map<String, String> parameters) throws PostgresException, InterruptedException {
+    public ActionResult create(Map<String, String> parameters, Optional<InitdbOptions> initdb)
+            throws PostgresException, InterruptedException {
         if (!hasData()) {
             Optional<String> doubt = swap.doubtAboutAbsence();
             if (doubt.isPresent()) {
@@ -149,11 +154,24 @@ public final class PostgresEngine {
             }
             binaries.majorVersion();
             swap.discardStaging();
-            runInitdb(swap.stagingDirectory());
+            try {
+                runInitdb(swap.stagingDirectory(), initdb);
+                initdbError = Optional.empty();
+            } catch (PostgresException e) {
+                initdbError = initdb.map(options -> new InitdbError(options, String.valueOf(e.getMessage())));
+                throw e;
+            }
             swap.swapIn(clock.instant());
         }
         startNewPrimary(parameters, SyncQuorum.NONE);
         return ActionResult.of("initialized a new database cluster");
+    }
+
+    /** Returns why {@code initdb} last failed, if it failed with these options and the node still has no data. */
+    public Optional<String> initdbError(InitdbOptions options) {
+        return initdbError
+                .filter(error -> error.options().equals(options) && !hasData())
+                .map(InitdbError::message);
     }
 
     /**
@@ -940,11 +958,13 @@ public final class PostgresEngine {
         new ServerLog(settings.logFile()).rotate();
     }
 
-    private void runInitdb(Path directory) throws PostgresException, InterruptedException {
+    private void runInitdb(Path directory, Optional<InitdbOptions> options)
+            throws PostgresException, InterruptedException {
         Path passwordFile = directory.resolveSibling(directory.getFileName() + ".password");
         List<String> arguments = new ArrayList<>(List.of("-D", directory.toString()));
         arguments.addAll(List.of("-U", settings.credentials().username(), "-A", "scram-sha-256"));
-        arguments.addAll(List.of("--pwfile", passwordFile.toString(), "-E", "UTF8", "--locale=C", "--data-checksums"));
+        arguments.addAll(List.of("--pwfile", passwordFile.toString(), "-E", "UTF8", "--data-checksums"));
+        arguments.addAll(options.map(PostgresEngine::localeArguments).orElse(List.of("--locale=C")));
         binaries.createDirectory(directory);
         try {
             DurableFile.writeOwnedBy(
@@ -957,6 +977,15 @@ public final class PostgresEngine {
         } catch (IOException e) {
             throw new PostgresException("Cannot create the new data directory: " + e.getMessage(), e);
         }
+    }
+
+    /** Other providers leave messages and formats to the C library, where only the locale C is sure to exist. */
+    private static List<String> localeArguments(InitdbOptions options) {
+        return switch (options.localeProvider()) {
+            case LIBC -> List.of("--locale=" + options.locale());
+            case ICU -> List.of("--locale=C", "--locale-provider=icu", "--icu-locale=" + options.locale());
+            case BUILTIN -> List.of("--locale=C", "--locale-provider=builtin", "--builtin-locale=" + options.locale());
+        };
     }
 
     private static Optional<Path> findInstalledBinDir() {

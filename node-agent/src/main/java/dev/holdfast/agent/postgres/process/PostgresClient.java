@@ -56,10 +56,13 @@ public final class PostgresClient implements AutoCloseable {
             + " -c default_transaction_isolation=read\\ committed -c statement_timeout=0 -c lock_timeout=0"
             + " -c idle_session_timeout=0 -c idle_in_transaction_session_timeout=0";
 
-    /** The setting exists since PostgreSQL 17, and older servers would reject it as a startup option. */
+    /**
+     * The setting exists since PostgreSQL 17, and older servers would reject it as a startup option. The functions are
+     * qualified, because the owner of a database controls its search path.
+     */
     private static final String DISABLE_TRANSACTION_TIMEOUT = """
-            SELECT set_config('transaction_timeout', '0', false)
-            WHERE current_setting('transaction_timeout', true) IS NOT NULL""";
+            SELECT pg_catalog.set_config('transaction_timeout', '0', false)
+            WHERE pg_catalog.current_setting('transaction_timeout', true) IS NOT NULL""";
 
     /** The SQLSTATE with which a server refuses a session when all connection slots are in use. */
     public static final String TOO_MANY_CONNECTIONS = "53300";

@@ -3,6 +3,7 @@ package dev.holdfast.platform.client;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
+import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
@@ -41,6 +42,7 @@ public final class HttpClients {
             AgentApi.class, Scope.NODE_CONTROL,
             AgentStreamApi.class, Scope.NODE_CONTROL,
             BackupAgentApi.class, Scope.NODE_CONTROL,
+            ObjectsApi.class, Scope.NODE_CONTROL,
             HostApi.class, Scope.HOST_CONTROL);
 
     private final RestClient.Builder builder;
