@@ -156,7 +156,7 @@ final class QuickstartStack {
         if (layout.database()) {
             progress.print("waiting for the database to have a primary with standbys");
             database.awaitPrimary(TRAFFIC_TIMEOUT);
-            database.awaitConnection(secrets.get(Secrets.DATABASE), TRAFFIC_TIMEOUT);
+            database.awaitConnection(TRAFFIC_TIMEOUT);
             start(List.of(LedgerProcess.definition(jar, data, secrets, ports)));
         }
         OwnerOnlyFile.write(data.file(CONTROL_URL_FILE), controlUrl() + System.lineSeparator());
@@ -184,7 +184,8 @@ final class QuickstartStack {
 
     private DatabaseCluster databaseCluster() throws IOException {
         Path backups = data.subdirectory(DatabaseCluster.BACKUP_DIRECTORY);
-        return new DatabaseCluster(controlApi(), ports, layout, backups, nanoClock);
+        return new DatabaseCluster(
+                controlApi(), ports, layout, backups, secrets.get(Secrets.DATABASE_APPLICATION), nanoClock);
     }
 
     /** Declares the sample DR plan. Nothing else depends on it, so this runs after startup and a failure is not fatal. */
@@ -329,8 +330,9 @@ final class QuickstartStack {
         if (!layout.database()) {
             return console;
         }
-        return console + "\nDatabase:    PGPASSWORD=" + secrets.get(Secrets.DATABASE) + " psql -h 127.0.0.1 -p "
-                + ports.databaseReadWrite() + " -U " + DatabaseNodes.USER + " -d postgres";
+        return console + "\nDatabase:    PGPASSWORD=" + secrets.get(Secrets.DATABASE_APPLICATION)
+                + " psql -h 127.0.0.1 -p " + ports.databaseReadWrite() + " -U " + DatabaseCluster.APPLICATION + " -d "
+                + DatabaseCluster.APPLICATION;
     }
 
     private String singleRegionExamples() throws IOException {
@@ -390,7 +392,7 @@ final class QuickstartStack {
                         SqlCommand.shellFunction(
                                 Services.jar(home, Services.LAUNCHER),
                                 ports.databaseReadWrite(),
-                                secrets.get(Secrets.DATABASE)),
+                                secrets.get(Secrets.DATABASE_APPLICATION)),
                         DatabaseCluster.DR_PLAN);
     }
 

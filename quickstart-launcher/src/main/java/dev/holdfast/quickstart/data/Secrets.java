@@ -27,8 +27,11 @@ public final class Secrets {
 
     public static final String STORE_ENCRYPTION_KEY = "store-encryption-key";
 
-    /** The password of the agents' superuser in the sample database, which the ledger uses too. */
+    /** The password of the agents' superuser in the sample database. */
     public static final String DATABASE = "database";
+
+    /** The password of the ordinary role in the sample database, which the user and the ledger get. */
+    public static final String DATABASE_APPLICATION = "database-app";
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

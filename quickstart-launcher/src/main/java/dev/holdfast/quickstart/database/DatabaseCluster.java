@@ -20,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Declares the cluster {@code db} if it does not exist. Later changes by the user are preserved, except that addresses
- * are updated to the current ports, and the backup repository to the current data directory.
+ * are updated to the current ports, the backup repository to the current data directory, and the role {@code app} to
+ * the stored password.
  */
 public final class DatabaseCluster {
 
@@ -28,6 +29,9 @@ public final class DatabaseCluster {
     public static final String BACKUP_DIRECTORY = "db-backups";
 
     public static final String DR_PLAN = "replace-primary";
+
+    /** The name of the ordinary role, and of the database that it owns. */
+    public static final String APPLICATION = "app";
 
     static final String ID = "db";
 
@@ -41,24 +45,31 @@ public final class DatabaseCluster {
     private final Ports ports;
     private final Layout layout;
     private final Path backups;
+    private final String password;
     private final LongSupplier nanoClock;
 
-    public DatabaseCluster(ControlApiClient api, Ports ports, Layout layout, Path backups, LongSupplier nanoClock) {
+    /** The {@code password} is that of the role {@link #APPLICATION}. */
+    public DatabaseCluster(
+            ControlApiClient api, Ports ports, Layout layout, Path backups, String password, LongSupplier nanoClock) {
         this.api = api;
         this.ports = ports;
         this.layout = layout;
         this.backups = backups;
+        this.password = password;
         this.nanoClock = nanoClock;
     }
 
     /**
-     * Declares the cluster if it is missing, and otherwise only updates its addresses. Its region must exist.
+     * Declares the cluster if it is missing, and otherwise only updates its addresses and its role. Its region must exist.
      *
      * @throws IOException if the API is unavailable, or rejects the declaration
      * @throws InterruptedException if interrupted during a request; the cluster may have been declared
      */
     public void declare() throws IOException, InterruptedException {
-        api.putOrUpdate(PATH, declaration(), this::updateAddresses);
+        api.putOrUpdate(PATH, declaration(), declaration -> {
+            updateAddresses(declaration);
+            putApplication(declaration);
+        });
     }
 
     /**
@@ -101,19 +112,19 @@ public final class DatabaseCluster {
     }
 
     /**
-     * Waits until the primary accepts a connection through the gateway. After a restart, the API names a primary before
+     * Waits until the primary accepts the ordinary role through the gateway. After a restart, the API names a primary before
      * its server is running.
      *
      * @throws IOException on timeout, with the last connection error
      * @throws InterruptedException if interrupted between two attempts
      */
-    public void awaitConnection(String password, Duration timeout) throws IOException, InterruptedException {
+    public void awaitConnection(Duration timeout) throws IOException, InterruptedException {
         PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl("jdbc:postgresql://127.0.0.1:" + ports.databaseReadWrite()
-                + "/postgres?targetServerType=primary&hostRecheckSeconds=0&loginTimeout=5&socketTimeout=5");
+        source.setUrl("jdbc:postgresql://127.0.0.1:" + ports.databaseReadWrite() + "/" + APPLICATION
+                + "?targetServerType=primary&hostRecheckSeconds=0&loginTimeout=5&socketTimeout=5");
         long deadline = nanoClock.getAsLong() + timeout.toNanos();
         while (true) {
-            try (Connection _ = source.getConnection(DatabaseNodes.USER, password)) {
+            try (Connection _ = source.getConnection(APPLICATION, password)) {
                 return;
             } catch (SQLException e) {
                 if (nanoClock.getAsLong() - deadline > 0) {
@@ -127,6 +138,7 @@ public final class DatabaseCluster {
     private JsonNode declaration() {
         ObjectNode cluster = JSON.createObjectNode().put("type", "POSTGRESQL");
         putListeners(cluster.putObject("listeners"));
+        putApplication(cluster);
         // Each timeout pads a 16 MB segment on all three nodes. A restore archives the current segment itself.
         cluster.putObject("parameters").put("archive_timeout", "15min");
         ObjectNode backup = cluster.putObject("backup");
@@ -143,6 +155,11 @@ public final class DatabaseCluster {
                     .put("zone", layout.isMultiRegion() ? "a" : SampleNodes.zone(number));
         }
         return cluster;
+    }
+
+    private void putApplication(ObjectNode cluster) {
+        cluster.withObjectProperty("roles").withObjectProperty(APPLICATION).put("password", password);
+        cluster.withObjectProperty("databases").withObjectProperty(APPLICATION).put("owner", APPLICATION);
     }
 
     private ObjectNode putListeners(ObjectNode listeners) {

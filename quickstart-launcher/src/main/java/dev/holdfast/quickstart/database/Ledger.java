@@ -45,8 +45,8 @@ public final class Ledger {
     private Ledger(int port, String password) {
         database.setServerNames(new String[] {"127.0.0.1"});
         database.setPortNumbers(new int[] {port});
-        database.setDatabaseName("postgres");
-        database.setUser(DatabaseNodes.USER);
+        database.setDatabaseName(DatabaseCluster.APPLICATION);
+        database.setUser(DatabaseCluster.APPLICATION);
         database.setPassword(password);
         database.setLoginTimeout(CONNECT_TIMEOUT_SECONDS);
         database.setSocketTimeout(SOCKET_TIMEOUT_SECONDS);

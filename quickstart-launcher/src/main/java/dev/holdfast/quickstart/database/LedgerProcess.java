@@ -35,7 +35,7 @@ public final class LedgerProcess {
                 NAME,
                 ProcessDefinition.NO_PORT,
                 command,
-                Map.of(Ledger.PASSWORD_VARIABLE, secrets.get(Secrets.DATABASE)),
+                Map.of(Ledger.PASSWORD_VARIABLE, secrets.get(Secrets.DATABASE_APPLICATION)),
                 data.logFile(NAME),
                 () -> true,
                 true,

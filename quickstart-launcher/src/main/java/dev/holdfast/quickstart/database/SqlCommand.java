@@ -28,8 +28,10 @@ public final class SqlCommand {
             System.exit(2);
         }
         PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl("jdbc:postgresql://127.0.0.1:" + arguments[0] + "/postgres?loginTimeout=60&socketTimeout=60");
-        try (Connection connection = source.getConnection(DatabaseNodes.USER, System.getenv(PASSWORD_VARIABLE));
+        source.setUrl("jdbc:postgresql://127.0.0.1:" + arguments[0] + "/" + DatabaseCluster.APPLICATION
+                + "?loginTimeout=60&socketTimeout=60");
+        try (Connection connection =
+                        source.getConnection(DatabaseCluster.APPLICATION, System.getenv(PASSWORD_VARIABLE));
                 Statement statement = connection.createStatement()) {
             if (statement.execute(arguments[1])) {
                 try (ResultSet rows = statement.getResultSet()) {

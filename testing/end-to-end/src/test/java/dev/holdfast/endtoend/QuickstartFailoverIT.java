@@ -5,6 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -109,6 +113,29 @@ class QuickstartFailoverIT {
         assertThat(report.path("kind").asString()).isEqualTo("AUTOMATIC_FAILOVER");
         assertThat(report.path("state").asString()).isEqualTo("COMPLETED");
         assertThat(report.path("formerPrimary").asString()).isEqualTo(formerPrimary);
+        assertDeclaredRoleReadsTheLedger();
+    }
+
+    private void assertDeclaredRoleReadsTheLedger() throws Exception {
+        ControlApi control = quickstart.control();
+        control.patch(DatabaseControl.CLUSTER, """
+                {"type": "POSTGRESQL", "roles": {"reports": {"password": "secret", "memberOf": ["app"]}}}""");
+        await("the objects are applied")
+                .atMost(TIMEOUT)
+                .until(() -> control.get(DatabaseControl.CLUSTER)
+                        .at("/status/conditions")
+                        .valueStream()
+                        .anyMatch(condition -> condition.path("type").asString().equals("OBJECTS_APPLIED")
+                                && condition.path("status").asString().equals("TRUE")));
+
+        String url =
+                "jdbc:postgresql://127.0.0.1:" + quickstart.database().gateway().getPort() + "/app";
+        try (Connection connection = DriverManager.getConnection(url, "reports", "secret");
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT count(*) > 0 AND NOT (SELECT rolsuper FROM pg_roles WHERE rolname = 'app') FROM sample_ledger")) {
+            assertThat(row.next() && row.getBoolean(1)).isTrue();
+        }
     }
 
     private void awaitBothNodesInRotation() {
