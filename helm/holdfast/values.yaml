@@ -46,6 +46,8 @@ tls:
   revision: 1
   # With helm: more certificate authorities to trust, in PEM format, such as that of agents on virtual machines.
   extraAuthorities: ""
+  # With cert-manager or external: the issuer's certificate authorities in PEM format, for the Secrets of applications.
+  issuerAuthorities: ""
   # More host names and IP addresses under which clients reach the control Service.
   controlHosts: []
 
@@ -61,6 +63,8 @@ clusters: {}
 #   orders:
 #     postgresql:
 #       listeners: {readWrite: 5432, readOnly: 5433}
+#     applications:
+#       shop: {namespaces: [shop]}
 postgresClusters: {}
 
 # IDs of the clusters that may lose all serving nodes, all routes, a listener, published names or backup settings, and
@@ -95,8 +99,16 @@ postgresDefaults:
   image: ""
   # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.
   existingSecret: ""
-  # Fields of the cluster's declaration: listeners, failover, parameters, backup, bootstrap and poolers.
+  # Fields of the cluster's declaration: listeners, failover, parameters, roles, databases, initdb, backup, bootstrap
+  # and poolers.
   postgresql: {}
+  # Applications by name. Each gets a role with that name, a database, and the Secret FULLNAME-app-ID-NAME.
+  #   shop:
+  #     database: shop          # Default: the name. Applications with the same database share its tables.
+  #     extensions: [pg_trgm]
+  #     namespaces: [shop]      # Existing namespaces that get a copy of the Secret.
+  #     passwordRevision: 1     # Change it to generate a new password.
+  applications: {}
   # An existing ReadWriteMany claim that user 10001 can write to. Every pod mounts it at
   # postgresql.backup.repository.directory.
   backupClaim: ""

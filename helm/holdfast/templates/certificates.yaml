@@ -27,10 +27,10 @@
 {{- set $hosts "client" (list (print $fullname "-client" $domain)) | toYaml }}
 {{- end }}
 
+{{- $trusted := "" }}
 {{- if and .Values.tls.enabled (ne .Values.tls.issuer "external") }}
 {{- $revision := int .Values.tls.revision }}
 {{- $authorities := dict }}
-{{- $trusted := "" }}
 {{- if eq .Values.tls.issuer "helm" }}
   {{- /*
   Every process trusts the previous, the current and the next authority. Pods can therefore load the certificates of
@@ -115,3 +115,6 @@ data:
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{- /* Rendered here, because a new authority exists only in this template. */}}
+{{- include "holdfast.applicationSecrets" (dict "root" . "authorities" ($trusted | default .Values.tls.issuerAuthorities)) }}

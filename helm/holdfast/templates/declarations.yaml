@@ -49,6 +49,14 @@ volumes:
       {{- $_ := set $pooler "password" (printf "${%s}" $variable) }}
     {{- end }}
   {{- end }}
+  {{- $applications := include "holdfast.applications" (dict "root" $ "id" $id "values" $values) | fromYaml }}
+  {{- range $name, $application := $applications }}
+    {{- $variable := printf "DECLARED_SECRET_%d" (len $secrets) }}
+    {{- $reference := dict "name" $application.secret "key" "password" }}
+    {{- $secrets = append $secrets (dict "name" $variable "valueFrom" (dict "secretKeyRef" $reference)) }}
+    {{- $arguments := dict "postgresql" $values.postgresql "applications" $applications "name" $name }}
+    {{- include "holdfast.declareApplication" (set $arguments "password" (printf "${%s}" $variable)) }}
+  {{- end }}
   {{- $nodes := list }}
   {{- range $ordinal := until (int $values.replicas) }}
     {{- $host := printf "%s-pg-%s-%d.%s.svc" (include "holdfast.fullname" $) $id $ordinal $.Release.Namespace }}
@@ -61,6 +69,7 @@ volumes:
   {{- $cluster := deepCopy $values.postgresql }}
   {{- $_ := set $cluster "type" "POSTGRESQL" }}
   {{- $_ := set $cluster "nodes" $nodes }}
+  {{- $_ := set $cluster "hba" ($values.hba | default list) }}
   {{- with $values.check }}
     {{- $_ := set $cluster "check" (merge . (dict "type" "POSTGRESQL")) }}
   {{- end }}

@@ -17,8 +17,6 @@ holdfast:
       replication-networks: [all]
       {{- if eq .component "store-ha" }}
       parameters: {max_connections: "300"}
-      {{- else }}
-      hba: {{ toJson .values.hba }}
       {{- end }}
 {{- end }}
 

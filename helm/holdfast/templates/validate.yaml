@@ -181,6 +181,7 @@
 {{- range $id, $cluster := .Values.clusters }}
   {{- include "holdfast.validateNoBackupSecrets" (list (print "clusters." $id) $cluster "use secret-file:KEY with secretFiles") }}
   {{- include "holdfast.validateNoPoolerSecrets" (list (print "clusters." $id) $cluster "use secret-file:KEY with secretFiles") }}
+  {{- include "holdfast.validateNoRolePasswords" (list (print "clusters." $id) $cluster) }}
   {{- range $index, $node := $cluster.nodes }}
     {{- include "holdfast.validateLocality" (list $ (printf "clusters.%s.nodes[%d]" $id $index) $node) }}
     {{- $port := splitList ":" $node.address | last | atoi }}
@@ -190,6 +191,7 @@
   {{- end }}
 {{- end }}
 
+{{- $applicationSecrets := dict }}
 {{- $managed := list "config_file" "data_directory" "external_pid_file" "hba_file" "hot_standby" "ident_file"
   "listen_addresses" "port" "primary_conninfo" "primary_slot_name" "promote_trigger_file" "restart_after_crash"
   "restore_command" "synchronous_standby_names" "wal_log_hints" "wal_receiver_status_interval"
@@ -221,6 +223,7 @@
   {{- end }}
   {{- include "holdfast.validateResources" (list $key $cluster.resources) }}
   {{- include "holdfast.validateBackup" (list $key $cluster) }}
+  {{- include "holdfast.validateApplications" (dict "root" $ "id" $id "values" $cluster "secrets" $applicationSecrets) }}
   {{- include "holdfast.validateNoPoolerSecrets" (list $key $cluster (printf "use %s.poolerSecrets" $key)) }}
   {{- if gt (len $cluster.nodes) (int $cluster.replicas) }}
     {{- fail (printf "%s.nodes must not have more entries than replicas (got %d, %v)" $key (len $cluster.nodes) $cluster.replicas) }}

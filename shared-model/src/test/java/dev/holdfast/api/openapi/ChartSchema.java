@@ -31,7 +31,7 @@ final class ChartSchema {
                 "alertRuleId", chart.convert(chart.put("alert-rules").requiredAt("/parameters/0/schema")));
         // The chart declares these fields of the PostgreSQL clusters that it runs from other values.
         ObjectNode postgresql = chart.convert(api.requiredAt("/components/schemas/PostgresClusterSpec"));
-        postgresql.withObjectProperty("properties").remove(List.of("type", "id", "check", "nodes"));
+        postgresql.withObjectProperty("properties").remove(List.of("type", "id", "check", "hba", "nodes"));
         chart.definitions.set("postgresql", postgresql);
         return chart.definitions;
     }

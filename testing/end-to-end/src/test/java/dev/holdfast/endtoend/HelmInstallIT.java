@@ -40,7 +40,8 @@ class HelmInstallIT {
 
     private static final String RESOURCES = "testing/end-to-end/src/test/resources/helm/";
     private static final String RELEASE = " holdfast helm/holdfast --set image.registry=$HOLDFAST_TEST_REGISTRY";
-    private static final String VALUES = " -f " + RESOURCES + "values.yaml --set tls.controlHosts={$NODE}";
+    private static final String VALUES = " -f " + RESOURCES + "values.yaml --set tls.controlHosts={$NODE}"
+            + " --set postgresClusters.db.applications.shop.namespaces={$HELM_NAMESPACE-shop}";
     private static final String WAIT = " --wait --wait-for-jobs --timeout 6m";
     private static final String SERVERS =
             " -l 'app.kubernetes.io/name=holdfast,app.kubernetes.io/component notin (test,declare)'";
@@ -61,6 +62,7 @@ class HelmInstallIT {
         shell = new Shell(Map.of("HELM_NAMESPACE", namespace, "NODE", host));
         kubectl("create namespace " + namespace);
         namespaceCreated = true;
+        kubectl("create namespace " + namespace + "-shop");
         kubectl("label namespace " + namespace + " pod-security.kubernetes.io/enforce=restricted");
         shell.run("tag=$(sed -n 's/^appVersion: //p' helm/holdfast/Chart.yaml);"
                 + " sed \"s,SAMPLE_IMAGE,$HOLDFAST_TEST_REGISTRY/sample-node:$tag,\" " + RESOURCES + "sample-nodes.yaml"
@@ -71,7 +73,7 @@ class HelmInstallIT {
     void deleteNamespace() throws Exception {
         if (namespaceCreated) {
             printLogs();
-            kubectl("delete namespace --wait=false " + namespace);
+            kubectl("delete namespace --wait=false --ignore-not-found " + namespace + " " + namespace + "-shop");
         }
     }
 
@@ -90,6 +92,19 @@ class HelmInstallIT {
 
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
         assertGatewayIsConfined();
+        shell.run("tag=$(sed -n 's/^appVersion: //p' helm/holdfast/Chart.yaml);"
+                + " sed \"s,AGENT_IMAGE,$HOLDFAST_TEST_REGISTRY/node-agent:$tag,\" " + RESOURCES + "sql-client.yaml"
+                + " | kubectl -n $HELM_NAMESPACE-shop apply -f -"
+                + " && kubectl -n $HELM_NAMESPACE-shop wait --for condition=Ready --timeout 2m pod/shop");
+        assertThat(queryAsApplication(
+                        "CREATE TABLE orders AS SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))
+                .isEqualTo("SELECT 1");
+    }
+
+    /** Connects from another namespace with only the application's Secret. */
+    private String queryAsApplication(String sql) throws Exception {
+        return shell.run("kubectl -n $HELM_NAMESPACE-shop exec shop --"
+                + " sh -c 'psql -XAt \"$(cat /run/secrets/postgresql/shop/uri)\" -c \"" + sql + "\"'");
     }
 
     /** Helm 4.2.0's --dry-run=server accepts objects that the API server rejects, so kubectl validates them. */
@@ -171,6 +186,9 @@ class HelmInstallIT {
                     .untilAsserted(
                             () -> assertThat(pods()).hasSameSizeAs(before).doesNotContainAnyElementsOf(before));
         });
+        assertThat(queryAsApplication("INSERT INTO orders TABLE orders RETURNING ssl"))
+                .as("after upgrades and changes of the primary")
+                .startsWith("t");
     }
 
     @Test
