@@ -39,7 +39,7 @@ ENV BIND_ADDRESS=0.0.0.0
 USER 10001:10001
 ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "dev.holdfast.quickstart.node.SampleNode"]
 
-# node-agent with PostgreSQL and pgBackRest. The bundled store and the setup jobs use this image too.
+# node-agent with PostgreSQL and pgBackRest. The bundled store and the generation of secrets use this image too.
 FROM ${POSTGRES_IMAGE} AS node-agent
 COPY deploy/images/prepare-base /usr/local/sbin/
 RUN prepare-base pgbackrest
@@ -55,7 +55,7 @@ COPY --from=build /layers/node-agent/dependencies/ ./
 COPY --from=build /layers/node-agent/snapshot-dependencies/ /layers/node-agent/application/ ./
 COPY deploy/images/holdfast-java /usr/local/bin/
 RUN holdfast-java --train
-COPY deploy/generate-secrets deploy/images/holdfast-postgres deploy/images/holdfast-declare /usr/local/bin/
+COPY deploy/generate-secrets deploy/images/holdfast-postgres /usr/local/bin/
 LABEL org.opencontainers.image.title="Holdfast node-agent"
 USER 10001:10001
 EXPOSE 5432 5433 9401

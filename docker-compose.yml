@@ -154,16 +154,35 @@ services:
 
   declare:
     <<: *container
-    image: holdfast/node-agent:dev
-    command: >-
-      holdfast-declare http://region:9101 /etc/holdfast/secrets/admin-token /declarations
-      http://failover:9301 http://health:9201
-    environment:
-      CONFIRM_REMOVALS: ${CONFIRM_REMOVALS:-}
+    image: holdfast/region-service:dev
+    entrypoint: [holdfast]
+    command:
+      - apply
+      - --filename=/declarations
+      - --owner=compose
+      - --prune
+      - --wait
+      - --timeout=10m
+      - --allow-removals=${CONFIRM_REMOVALS:-}
+      - --token-file=/etc/holdfast/secrets/admin-token
+      - --server=http://region:9101
+      - --failover-server=http://failover:9301
+      - --health-server=http://health:9201
     restart: "no"
     volumes: [*secrets, "./deploy/compose/declarations:/declarations:ro,z"]
     depends_on:
       region: {condition: service_healthy}
+
+  # `up --wait` waits for a job only if a service depends on it. The gateway must not, or a failing backup would keep it
+  # from starting.
+  declared:
+    <<: *container
+    image: holdfast/region-service:dev
+    entrypoint: [sleep, infinity]
+    stop_signal: SIGKILL
+    network_mode: none
+    depends_on:
+      declare: {condition: service_completed_successfully}
 
   gateway:
     <<: *holdfast
@@ -176,7 +195,7 @@ services:
       <<: *healthcheck
       test: curl -fsS http://127.0.0.1:9000/actuator/health/readiness
     depends_on:
-      declare: {condition: service_completed_successfully}
+      region: {condition: service_healthy}
     # The gateway reads the routing feed, and has no access to the store.
     networks: [default]
     environment:

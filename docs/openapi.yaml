@@ -981,6 +981,19 @@ paths:
         schema:
           type: "string"
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+      - name: "owner"
+        in: "query"
+        description: "Names the set of manifests that declares the resource, and may prune it. Rejected with `owned-by-other` if it has another owner. Without this parameter, the owner stays the same."
+        required: false
+        schema:
+          type: "string"
+      - name: "takeOwnership"
+        in: "query"
+        description: "Lets `owner` replace another owner."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -3266,6 +3279,19 @@ paths:
         schema:
           type: "string"
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+      - name: "owner"
+        in: "query"
+        description: "Names the set of manifests that declares the resource, and may prune it. Rejected with `owned-by-other` if it has another owner. Without this parameter, the owner stays the same."
+        required: false
+        schema:
+          type: "string"
+      - name: "takeOwnership"
+        in: "query"
+        description: "Lets `owner` replace another owner."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -4696,6 +4722,7 @@ paths:
             - "NODE_RESTARTED"
             - "NODE_RESTART_ABORTED"
             - "PARAMETERS_ROLLOUT_STARTED"
+            - "PARAMETERS_ROLLOUT_WAITING"
             - "PARAMETERS_ROLLED_OUT"
             - "PARAMETERS_REJECTED"
             - "CONFIGURATION_RELOADED"
@@ -4897,6 +4924,7 @@ paths:
             - "NODE_RESTARTED"
             - "NODE_RESTART_ABORTED"
             - "PARAMETERS_ROLLOUT_STARTED"
+            - "PARAMETERS_ROLLOUT_WAITING"
             - "PARAMETERS_ROLLED_OUT"
             - "PARAMETERS_REJECTED"
             - "CONFIGURATION_RELOADED"
@@ -6149,6 +6177,40 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "failover-service"
+  /api/v1/ownerships:
+    get:
+      tags:
+      - "Clusters"
+      summary: "List owned resources"
+      description: "Returns the regions, clusters and DR plans that were declared with `owner`, on one page."
+      operationId: "listOwnerships"
+      parameters:
+      - name: "owner"
+        in: "query"
+        description: "Only the resources of this owner."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOwnershipView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
   /api/v1/processes:
     get:
       tags:
@@ -6299,6 +6361,19 @@ paths:
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Region ID."
         example: "backup"
+      - name: "owner"
+        in: "query"
+        description: "Names the set of manifests that declares the resource, and may prune it. Rejected with `owned-by-other` if it has another owner. Without this parameter, the owner stays the same."
+        required: false
+        schema:
+          type: "string"
+      - name: "takeOwnership"
+        in: "query"
+        description: "Lets `owner` replace another owner."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -9600,7 +9675,7 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/Condition"
-          description: "`READY`: whether a healthy node receives traffic, which in an active-passive cluster must be the primary. `HEALTHY`: whether every enabled node is healthy."
+          description: "`READY`: whether a healthy node receives traffic, which in an active-passive cluster must be the primary. `HEALTHY`: whether every enabled node is healthy. `PARAMETERS_APPLIED`: whether the declared PostgreSQL parameters have taken effect on every node. `BACKUPS_APPLIED`: whether each declared repository receives WAL and has a backup."
         redundancy:
           type: "string"
           enum:
@@ -12868,6 +12943,7 @@ components:
           - "NODE_RESTARTED"
           - "NODE_RESTART_ABORTED"
           - "PARAMETERS_ROLLOUT_STARTED"
+          - "PARAMETERS_ROLLOUT_WAITING"
           - "PARAMETERS_ROLLED_OUT"
           - "PARAMETERS_REJECTED"
           - "CONFIGURATION_RELOADED"
@@ -13977,6 +14053,19 @@ components:
           type: "string"
           description: "Human-readable progress."
       description: "One step of an operation."
+    OwnershipView:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          description: "`region`, `cluster` or `dr-plan`."
+        id:
+          type: "string"
+          description: "The ID of the resource."
+        owner:
+          type: "string"
+          description: "The set of manifests that declares the resource, and may prune it."
+      description: "A resource that was declared with an owner."
     PageAlertRuleView:
       type: "object"
       properties:
@@ -14157,6 +14246,18 @@ components:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
       description: "One page of a list."
+    PageOwnershipView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/OwnershipView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageRegionView:
       type: "object"
       properties:
@@ -14257,7 +14358,7 @@ components:
           description: "Its progress."
         detail:
           type: "string"
-          description: "Why it was stopped; otherwise empty."
+          description: "Why it was stopped, or the restart or override that it last waited for; otherwise empty."
       description: "The rollout of the declared parameters to the servers."
     PauseRequest:
       type: "object"
@@ -14509,7 +14610,16 @@ components:
             - "null"
             maxLength: 1000
           maxProperties: 200
-          description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+          description: "PostgreSQL parameters for all servers, by name. Numbers and booleans are stored as strings, booleans as `on` and `off`. Defaults to none."
+        primaryUpdateStrategy:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "UNSUPERVISED"
+          - "SUPERVISED"
+          - null
+          description: "How parameters that need a restart take effect on the primary. With `UNSUPERVISED`, Holdfast switches over, or restarts the primary if a switchover cannot apply them. With `SUPERVISED`, an operator does. Defaults to `UNSUPERVISED`."
         roles:
           type:
           - "object"
@@ -14624,7 +14734,13 @@ components:
             type: "string"
             maxLength: 1000
           maxProperties: 200
-          description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+          description: "PostgreSQL parameters for all servers, by name. Numbers and booleans are stored as strings, booleans as `on` and `off`. Defaults to none."
+        primaryUpdateStrategy:
+          type: "string"
+          enum:
+          - "UNSUPERVISED"
+          - "SUPERVISED"
+          description: "How parameters that need a restart take effect on the primary. With `UNSUPERVISED`, Holdfast switches over, or restarts the primary if a switchover cannot apply them. With `SUPERVISED`, an operator does. Defaults to `UNSUPERVISED`."
         roles:
           type:
           - "object"

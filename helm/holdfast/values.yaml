@@ -68,7 +68,8 @@ clusters: {}
 postgresClusters: {}
 
 # IDs of the clusters that may lose all serving nodes, all routes, a listener, published names or backup settings, and
-# of the DR plans that may lose steps. Use --set for one upgrade, so that later mistakes are still rejected.
+# of the DR plans that may lose steps, and of either that may be deleted while in use. Use --set for one upgrade, so that
+# later mistakes are still rejected.
 confirmRemovals: []
 
 # DR plans by ID, each as the body of PUT /api/v1/dr-plans/{id}.

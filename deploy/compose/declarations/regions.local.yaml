@@ -1,2 +1,5 @@
-displayName: Docker Compose
-zones: [a, b, c]
+kind: Region
+id: local
+spec:
+  displayName: Docker Compose
+  zones: [a, b, c]

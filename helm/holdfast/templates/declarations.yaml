@@ -1,6 +1,7 @@
 {{- /*
-Applies the declared regions, clusters, DR plans and alert rules through the API. The Job is not a hook: Helm runs
-post-install hooks after --wait, and PostgreSQL pods are not ready until their cluster is declared.
+Applies the declared regions, clusters, DR plans and alert rules, prunes those that the release no longer declares, and
+waits until the changes are in effect. The Job is not a hook: Helm runs post-install hooks after --wait, and PostgreSQL
+pods are not ready until their cluster is declared.
 */}}
 
 {{- define "holdfast.declare.pod" -}}
@@ -8,14 +9,32 @@ spec:
   restartPolicy: Never
 container:
   name: declare
-  command: [holdfast-declare, "{{ include "holdfast.serviceUrl" (dict "root" .root "component" "region") }}", /etc/holdfast/secrets/admin-token, /declarations]
-  args:
-    - {{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
-    - {{ include "holdfast.serviceUrl" (dict "root" .root "component" "health" "suffix" "pods") }}
-  env: {{ append .secrets (dict "name" "CONFIRM_REMOVALS" "value" (join " " .root.Values.confirmRemovals)) | toJson }}
+  command:
+    - holdfast
+    - apply
+    - --filename=/declarations
+    - --expand-env=DECLARED_SECRET_
+    - --owner=helm/{{ .root.Release.Namespace }}/{{ .root.Release.Name }}
+    - --prune
+    - --wait
+    {{- /* Helm's own --timeout is the limit. A first backup can take hours. */}}
+    - --timeout=24h
+    {{- with .root.Values.confirmRemovals }}
+    - --allow-removals={{ join "," . }}
+    {{- end }}
+    - --token-file=/etc/holdfast/secrets/admin-token
+    - --server={{ include "holdfast.serviceUrl" (dict "root" .root "component" "region") }}
+    - --failover-server={{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
+    - --health-server={{ include "holdfast.serviceUrl" (dict "root" .root "component" "health" "suffix" "pods") }}
+    {{- if .root.Values.tls.enabled }}
+    - --ca-cert=/etc/holdfast/tls/ca.crt
+    - --client-cert=/etc/holdfast/tls/tls.crt
+    - --client-key=/etc/holdfast/tls/tls.key
+    {{- end }}
+  env: {{ toJson .secrets }}
   resources:
-    requests: {cpu: 10m, memory: 16Mi}
-    limits: {memory: 64Mi}
+    requests: {cpu: 50m, memory: 96Mi}
+    limits: {memory: 256Mi}
   volumeMounts:
     - {name: declarations, mountPath: /declarations, readOnly: true}
     - {name: secrets, mountPath: /etc/holdfast/secrets, readOnly: true}
@@ -78,18 +97,20 @@ volumes:
 
 {{- /* A Job is immutable, so each change needs a new name. Tools that only render the chart always see revision 1. */}}
 {{- $suffix := list .Release.Revision .Chart.Version .Chart.AppVersion .Values | toJson | sha256sum | trunc 8 }}
-{{- $job := dict "root" . "component" "declare" "suffix" $suffix "secrets" $secrets "values" dict "certificate" "client" "image" "node-agent" "template" "holdfast.declare.pod" }}
+{{- $job := dict "root" . "component" "declare" "suffix" $suffix "secrets" $secrets "values" dict "certificate" "client" "image" "region-service" "template" "holdfast.declare.pod" }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   {{- include "holdfast.metadata" $job | nindent 2 }}
 data:
-  {{- range $kind, $resources := dict "regions" .Values.regions "clusters" $clusters "dr-plans" .Values.drPlans "alert-rules" .Values.alerts.rules }}
-  {{- range $id, $declaration := $resources }}
-  {{ $kind }}.{{ $id }}.yaml: |
-    {{- toYaml $declaration | nindent 4 }}
+  {{- $manifests := list }}
+  {{- range $kind, $resources := dict "Region" .Values.regions "Cluster" $clusters "DrPlan" .Values.drPlans "AlertRule" .Values.alerts.rules }}
+  {{- range $id, $spec := $resources }}
+  {{- $manifests = append $manifests (dict "kind" $kind "id" $id "spec" ($spec | default dict)) }}
   {{- end }}
   {{- end }}
+  manifests.yaml: |
+    {{- dict "items" $manifests | toYaml | nindent 4 }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -99,8 +120,8 @@ spec:
   backoffLimit: 2
   podFailurePolicy:
     rules:
-      {{- /* The API rejected a declaration, and would do so again. */}}
+      {{- /* A declaration is invalid, or did not take effect. Another attempt would end in the same way. */}}
       - action: FailJob
-        onExitCodes: {operator: In, values: [2]}
+        onExitCodes: {operator: In, values: [2, 3, 7, 8]}
   template:
     {{- include "holdfast.pod" $job | nindent 4 }}

@@ -35,7 +35,8 @@ spec:
   {{- $agents = append $agents (print "pg-" $id) }}
 {{- end }}
 
-{{- $failoverCallers := empty .Values.drPlans | ternary $agents (append $agents "declare") }}
+{{- /* The Job also calls failover-service to prune the last DR plan. */}}
+{{- $failoverCallers := append $agents "declare" }}
 {{- $healthCallers := empty .Values.alerts.rules | ternary list (list "declare") }}
 {{- range $component, $callers := dict "health" $healthCallers "failover" $failoverCallers "region" (list "declare") }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}

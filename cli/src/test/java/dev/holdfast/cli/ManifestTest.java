@@ -54,13 +54,14 @@ class ManifestTest {
     }
 
     @Test
-    void stopsAtTheFirstRejectedManifest() {
+    void continuesAfterARejectedManifest() {
         cli.input = "kind: Region\nid: eu\nspec: {}\n---\nkind: Cluster\nid: web\nspec: {}\n";
-        cli.on("PUT /regions/eu", 422, "{'title': 'Invalid'}");
+        cli.on("PUT /regions/eu", 422, "{'title': 'Invalid'}").on("PUT /clusters/web", 201, "{'id': 'web'}");
 
-        assertThat(cli.run("apply -f -").assertExit(ExitCode.REJECTED).err())
-                .startsWith("error: region/eu (stdin:1): Invalid");
-        assertThat(cli.targets()).containsExactly("GET /regions/eu", "PUT /regions/eu");
+        Result result = cli.run("apply -f -").assertExit(ExitCode.REJECTED);
+
+        assertThat(result.err()).startsWith("error: region/eu (stdin:1): Invalid");
+        assertThat(result.out()).isEqualTo("cluster/web created\n");
     }
 
     @Test

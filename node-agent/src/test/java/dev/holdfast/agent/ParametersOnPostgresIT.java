@@ -19,6 +19,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests applying, deferring and rolling back declared parameters on a real server. */
 class ParametersOnPostgresIT {
@@ -66,6 +68,17 @@ class ParametersOnPostgresIT {
             a.execute(1, 6, new CommandAction.Configure(Map.of()));
             assertThat(a.sql("SHOW work_mem")).isEqualTo("4MB");
             assertThat(parameters(a).pendingRestart()).containsExactly("max_connections");
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("system")
+    @CsvSource({"16MB, 16MB", "16mb, 4MB"})
+    void createsDatabaseWithoutParametersIfOneIsInvalid(String declared, String expected) throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            a.execute(1, 1, new CommandAction.Create(Map.of("work_mem", declared)));
+
+            assertThat(a.sql("SHOW work_mem")).isEqualTo(expected);
         }
     }
 

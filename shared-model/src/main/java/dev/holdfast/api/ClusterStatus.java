@@ -11,7 +11,9 @@ import java.util.Optional;
  *
  * @param observedVersion the version from which this status was computed; gateways and agents apply it later
  * @param conditions {@code READY}: whether a healthy node receives traffic, which in an active-passive cluster must be
- *     the primary. {@code HEALTHY}: whether every enabled node is healthy
+ *     the primary. {@code HEALTHY}: whether every enabled node is healthy. {@code PARAMETERS_APPLIED}: whether the
+ *     declared PostgreSQL parameters have taken effect on every node. {@code BACKUPS_APPLIED}: whether each declared
+ *     repository receives WAL and has a backup
  * @param redundancy how the cluster survives the loss of a node, which follows from its type and its spares
  * @param nodes all nodes, including those that an application or Kubernetes discovery manages
  * @param primary the primary of an active-passive cluster, once it is known

@@ -13,6 +13,12 @@ public record Condition(String type, Status status, String reason, String messag
     /** The type of the condition that tells whether a resource can do its work. */
     public static final String READY = "READY";
 
+    /**
+     * The reason of a condition whose type ends in {@code _APPLIED}, if that part of the spec cannot take effect. It ends
+     * {@code holdfast apply --wait}, which otherwise waits until all such conditions are true.
+     */
+    public static final String REJECTED = "REJECTED";
+
     /** Whether a condition holds. */
     public enum Status {
         TRUE,

@@ -174,8 +174,9 @@ public final class ApiClient {
             return connection.getInputStream();
         }
         InputStream body = connection.getErrorStream();
-        String message = Problems.render(status, body == null ? "" : read(body));
-        throw new CommandException(ExitCode.ofStatus(status), status >= 500 ? message + serverErrorNote : message);
+        String problem = body == null ? "" : read(body);
+        String message = Problems.render(status, problem) + (status >= 500 ? serverErrorNote : "");
+        throw new CommandException(ExitCode.ofStatus(status), message, status, Problems.code(problem));
     }
 
     private static String read(InputStream body) throws IOException {

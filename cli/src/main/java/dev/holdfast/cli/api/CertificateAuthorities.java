@@ -11,6 +11,8 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -23,9 +25,10 @@ public final class CertificateAuthorities {
     /**
      * Returns a factory for connections that trust only the certificates in a PEM file.
      *
+     * @param identity the client's certificate, if it presents one
      * @throws CommandException if the file cannot be read or contains no certificate
      */
-    public static SSLSocketFactory trusting(Path file) {
+    public static SSLSocketFactory trusting(Path file, Optional<KeyManager[]> identity) {
         try (InputStream pem = Files.newInputStream(file)) {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
             authorities.load(null, null);
@@ -39,7 +42,7 @@ public final class CertificateAuthorities {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(authorities);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            context.init(identity.orElse(null), trust.getTrustManagers(), null);
             return context.getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandException(

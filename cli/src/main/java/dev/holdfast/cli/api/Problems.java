@@ -43,6 +43,10 @@ final class Problems {
         return lines.add(codes.toString()).toString();
     }
 
+    static String code(String body) {
+        return Json.text(parse(body), "code");
+    }
+
     private static String renderField(JsonNode error) {
         String field = Json.text(error, "field");
         return (field.isEmpty() ? "" : field + ": ") + Json.text(error, "message");

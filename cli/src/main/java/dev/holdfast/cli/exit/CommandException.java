@@ -5,14 +5,25 @@ public final class CommandException extends RuntimeException {
 
     private final ExitCode exitCode;
     private final String message;
+    private final int status;
+    private final String problemCode;
 
     public CommandException(ExitCode exitCode, String message) {
+        this(exitCode, message, 0, "");
+    }
+
+    /** Creates the failure for an error response. */
+    public CommandException(ExitCode exitCode, String message, int status, String problemCode) {
         this.exitCode = exitCode;
         this.message = message;
+        this.status = status;
+        this.problemCode = problemCode;
     }
 
     public CommandException(ExitCode exitCode, String message, Throwable cause) {
         super(cause);
+        this.status = 0;
+        this.problemCode = "";
         this.exitCode = exitCode;
         this.message = message;
     }
@@ -24,6 +35,16 @@ public final class CommandException extends RuntimeException {
 
     public ExitCode exitCode() {
         return exitCode;
+    }
+
+    /** Returns the HTTP status of the error response; 0 if there was none. */
+    public int status() {
+        return status;
+    }
+
+    /** Returns the code of the problem document, such as {@code route-taken}; empty if there was none. */
+    public String problemCode() {
+        return problemCode;
     }
 
     @Override

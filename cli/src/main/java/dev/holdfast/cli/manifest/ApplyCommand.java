@@ -1,14 +1,22 @@
 package dev.holdfast.cli.manifest;
 
+import dev.holdfast.cli.api.ApiClient;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
 import dev.holdfast.cli.output.OutputOptions;
 import dev.holdfast.cli.resource.Removals;
+import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.DryRunOption;
 import dev.holdfast.cli.session.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,9 +26,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description = "Create or replace the resources in manifest files. Omitted fields take their defaults, and"
-                + " nodes that a cluster's manifest omits are removed. Lists what it removes, and stops at the"
-                + " first error.")
-public final class ApplyCommand implements Runnable {
+                + " nodes that a cluster's manifest omits are removed. Lists what it removes. A rejected manifest does"
+                + " not stop the others.")
+public final class ApplyCommand implements Callable<Integer> {
+
+    private static final Set<String> REMOVAL_PROBLEMS =
+            Set.of("last-healthy-node", "last-route", "confirmation-required");
 
     @Mixin
     private ManifestOptions files = new ManifestOptions();
@@ -38,8 +49,45 @@ public final class ApplyCommand implements Runnable {
             names = "--confirm",
             paramLabel = "ID",
             description = "Confirm that this cluster loses its backup repository or keeps fewer backups, that this"
-                    + " application loses all instances in a region, or that this DR plan loses steps. Repeatable.")
+                    + " application loses all instances in a region, that this DR plan loses steps, or that it is pruned."
+                    + " Repeatable.")
     private List<String> confirmed = new ArrayList<>();
+
+    @Option(
+            names = "--allow-removals",
+            paramLabel = "IDS",
+            split = "[ ,]+",
+            splitSynopsisLabel = ",",
+            description = "--force and --confirm for only these clusters and DR plans, separated by commas or spaces.")
+    private List<String> allowed = new ArrayList<>();
+
+    @Option(
+            names = "--owner",
+            paramLabel = "NAME",
+            description = "Record the regions, clusters and DR plans as owned by this set of manifests.")
+    private @Nullable String owner;
+
+    @Option(names = "--take-ownership", description = "Also apply resources that have another owner, and replace it.")
+    private boolean takeOwnership;
+
+    @Option(
+            names = "--prune",
+            description = "Delete the resources of --owner that no manifest declares. Data and backups are kept.")
+    private boolean prune;
+
+    @Option(
+            names = "--wait",
+            description = "Retry while the API is unavailable, and exit when the changes are in effect.")
+    private boolean await;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "Stop waiting after this time. The changes are not undone. Default: 1h.")
+    private Duration timeout = Duration.ofHours(1);
+
+    @Mixin
+    private ServiceOptions services = new ServiceOptions();
 
     @Mixin
     private DryRunOption dryRun = new DryRunOption();
@@ -48,27 +96,113 @@ public final class ApplyCommand implements Runnable {
     private OutputOptions output = new OutputOptions();
 
     private final Session session;
+    private ExitCode result = ExitCode.OK;
 
     public ApplyCommand(Session session) {
         this.session = session;
     }
 
     @Override
-    public void run() {
-        List<Manifest> manifests = files.read(session.environment().input());
-        Change.submit(
-                session.api(),
-                manifests,
-                new Overrides(force, Optional.ofNullable(reason), confirmed::contains),
-                dryRun.isEnabled(),
-                change -> {
-                    change.conflict().ifPresent(conflict -> {
-                        throw new CommandException(ExitCode.REJECTED, conflict);
-                    });
-                    output.printNext(
-                            session.terminal(),
-                            change.manifest().kind().toDocument(change.after()),
-                            () -> Removals.report(dryRun.label(change.summary()), change.removals()));
-                });
+    public Integer call() {
+        if (owner == null && (prune || takeOwnership)) {
+            throw CommandException.usage("--prune and --take-ownership require --owner");
+        }
+        List<Manifest> manifests = files.read(session.environment());
+        Function<ResourceKind, ApiClient> apis = services.connect(session);
+        Waiter waiter = new Waiter(session.environment(), await ? timeout : Duration.ZERO);
+        Pruner pruner = new Pruner(apis, manifests, overrides(), dryRun.isEnabled());
+        List<Change> changes = new ArrayList<>();
+
+        // A new cluster may need a new region, and the route or port of an old cluster. An old region must be empty.
+        Map<Boolean, List<Manifest>> isRegion = manifests.stream()
+                .collect(Collectors.partitioningBy(manifest -> manifest.kind() == ResourceKind.REGION));
+        isRegion.getOrDefault(true, List.of()).forEach(manifest -> apply(manifest, apis, waiter, changes));
+        prune(ResourceKind.DR_PLAN, pruner, waiter);
+        prune(ResourceKind.CLUSTER, pruner, waiter);
+        isRegion.getOrDefault(false, List.of()).forEach(manifest -> apply(manifest, apis, waiter, changes));
+        prune(ResourceKind.REGION, pruner, waiter);
+
+        // The result is already known after an error, and waiting would only delay it.
+        if (await && !dryRun.isEnabled() && result == ExitCode.OK) {
+            waiter.awaitEffect(
+                    changes,
+                    manifest -> apis.apply(manifest.kind()).get(manifest.kind().path(manifest.id())),
+                    this::report);
+        }
+        return result.value();
+    }
+
+    private Overrides overrides() {
+        return new Overrides(
+                id -> force || allowed.contains(id),
+                Optional.ofNullable(reason).or(() -> force ? Optional.empty() : Optional.of("--allow-removals")),
+                id -> confirmed.contains(id) || allowed.contains(id),
+                Optional.ofNullable(owner),
+                takeOwnership);
+    }
+
+    private void apply(Manifest manifest, Function<ResourceKind, ApiClient> apis, Waiter waiter, List<Change> changes) {
+        Change change;
+        try {
+            change = waiter.retry(
+                    () -> Change.submit(apis.apply(manifest.kind()), manifest, overrides(), dryRun.isEnabled()));
+        } catch (CommandException e) {
+            boolean previewedCreation = dryRun.isEnabled()
+                    && changes.stream().anyMatch(earlier -> earlier.before().isEmpty());
+            reportOrStop(Change.failure(manifest, e, previewedCreation));
+            suggestRemoval(manifest.kind(), manifest.id(), e);
+            return;
+        }
+        if (change.conflict().isPresent()) {
+            report(new CommandException(ExitCode.REJECTED, change.conflict().get()));
+            return;
+        }
+        changes.add(change);
+        output.printNext(
+                session.terminal(),
+                manifest.kind().toDocument(change.after()),
+                () -> Removals.report(dryRun.label(change.summary()), change.removals()));
+    }
+
+    private void prune(ResourceKind kind, Pruner pruner, Waiter waiter) {
+        List<String> obsolete = prune ? waiter.retry(() -> pruner.findObsolete(kind)) : List.of();
+        for (String id : obsolete) {
+            String name = kind.singular() + "/" + id;
+            try {
+                String text =
+                        Removals.report(dryRun.label(name + " pruned"), waiter.retry(() -> pruner.delete(kind, id)));
+                if (output.isTable()) {
+                    session.terminal().print(text);
+                } else {
+                    session.terminal().note(text);
+                }
+            } catch (CommandException e) {
+                reportOrStop(new CommandException(e.exitCode(), "cannot prune " + name + ": " + e.getMessage(), e));
+                suggestRemoval(kind, id, e);
+            }
+        }
+    }
+
+    private void suggestRemoval(ResourceKind kind, String id, CommandException rejection) {
+        if (owner != null && Pruner.KINDS.contains(kind) && REMOVAL_PROBLEMS.contains(rejection.problemCode())) {
+            session.terminal()
+                    .note("  If this is intended, list " + id + " in --allow-removals: confirmRemovals in the Helm"
+                            + " chart, or CONFIRM_REMOVALS with Compose.");
+        }
+    }
+
+    /** The remaining requests would fail in the same way if the API is unavailable or rejects the token. */
+    private void reportOrStop(CommandException error) {
+        if (error.exitCode() == ExitCode.UNAVAILABLE || error.exitCode() == ExitCode.DENIED) {
+            throw error;
+        }
+        report(error);
+    }
+
+    private void report(CommandException error) {
+        session.terminal().note("error: " + error.getMessage());
+        if (result == ExitCode.OK) {
+            result = error.exitCode();
+        }
     }
 }

@@ -37,18 +37,30 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
             try {
                 change = submit(api, manifest, overrides, dryRun);
             } catch (CommandException e) {
-                String note = previewedCreation && e.exitCode() != ExitCode.UNAVAILABLE
-                        ? "\n  A dry run does not see the resources that earlier manifests would create."
-                        : "";
-                throw new CommandException(
-                        e.exitCode(), manifest.name() + " (" + manifest.source() + "): " + e.getMessage() + note, e);
+                throw failure(manifest, e, previewedCreation);
             }
             previewedCreation |= dryRun && change.before().isEmpty();
             consumer.accept(change);
         }
     }
 
-    private static Change submit(ApiClient api, Manifest manifest, Overrides overrides, boolean dryRun) {
+    /** Adds the name of the manifest to an error. */
+    static CommandException failure(Manifest manifest, CommandException cause, boolean previewedCreation) {
+        String note = previewedCreation && cause.exitCode() != ExitCode.UNAVAILABLE
+                ? "\n  A dry run does not see the resources that earlier manifests would create."
+                : "";
+        return new CommandException(
+                cause.exitCode(),
+                manifest.name() + " (" + manifest.source() + "): " + cause.getMessage() + note,
+                cause);
+    }
+
+    /**
+     * Sends one manifest to the server.
+     *
+     * @throws CommandException if the request fails
+     */
+    static Change submit(ApiClient api, Manifest manifest, Overrides overrides, boolean dryRun) {
         Optional<JsonNode> before = api.find(manifest.kind().path(manifest.id()));
         // If the resource does not exist, there is no later change to protect.
         Optional<Long> expected = before.flatMap(_ -> manifest.version());

@@ -23,7 +23,7 @@ public final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Manifest> manifests = files.read(session.environment().input());
+        List<Manifest> manifests = files.read(session.environment());
         Change.submit(session.api(), manifests, Overrides.PREVIEW, true, change -> {
             if (!change.isUnchanged()) {
                 session.terminal().print(change.diff());

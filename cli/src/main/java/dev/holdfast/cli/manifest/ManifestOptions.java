@@ -2,6 +2,7 @@ package dev.holdfast.cli.manifest;
 
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
+import dev.holdfast.cli.session.Environment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,14 +14,22 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
-/** The option that names manifest files. */
+/** The options that name manifest files and complete them. */
 final class ManifestOptions {
 
     private static final Pattern MANIFEST_FILE = Pattern.compile("[^.].*\\.(yaml|yml|json)");
+
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
 
     @Option(
             names = {"-f", "--filename"},
@@ -30,16 +39,23 @@ final class ManifestOptions {
                     + " Repeatable.")
     private List<Path> paths = new ArrayList<>();
 
+    @Option(
+            names = "--expand-env",
+            paramLabel = "PREFIX",
+            description = "Replace each value of the form $${PREFIX...} by that environment variable, without a final"
+                    + " line break.")
+    private @Nullable String variablePrefix;
+
     /**
      * Reads all manifests, and sorts them so that each kind follows the kinds that it can refer to.
      *
      * @throws CommandException if a file is unreadable or malformed, or a resource is declared twice
      */
-    List<Manifest> read(InputStream standardInput) {
+    List<Manifest> read(Environment environment) {
         List<List<Manifest>> documents = new ArrayList<>();
         for (Path path : paths) {
             try {
-                documents.addAll(read(path, standardInput));
+                documents.addAll(read(path, environment.input()));
             } catch (IOException e) {
                 throw unreadable(path, e);
             }
@@ -52,7 +68,42 @@ final class ManifestOptions {
                 .sorted(Comparator.comparing(Manifest::kind))
                 .toList();
         rejectDuplicates(manifests);
-        return manifests;
+        String prefix = variablePrefix;
+        return prefix == null
+                ? manifests
+                : manifests.stream()
+                        .map(manifest -> new Manifest(
+                                manifest.kind(),
+                                manifest.id(),
+                                manifest.version(),
+                                expand(manifest.spec(), prefix, environment.variables()),
+                                manifest.source()))
+                        .toList();
+    }
+
+    /** Replaces parsed values, so that no character of a secret needs quoting. */
+    private static JsonNode expand(JsonNode node, String prefix, Map<String, String> variables) {
+        if (node.isObject()) {
+            ObjectNode expanded = JsonNodeFactory.instance.objectNode();
+            node.forEachEntry((name, value) -> expanded.set(name, expand(value, prefix, variables)));
+            return expanded;
+        }
+        if (node.isArray()) {
+            ArrayNode expanded = JsonNodeFactory.instance.arrayNode();
+            node.forEach(element -> expanded.add(expand(element, prefix, variables)));
+            return expanded;
+        }
+        Matcher reference = VARIABLE.matcher(node.isString() ? node.asString() : "");
+        if (!reference.matches() || !reference.group(1).startsWith(prefix)) {
+            return node;
+        }
+        String value = variables.get(reference.group(1));
+        if (value == null) {
+            throw CommandException.usage("the environment variable " + reference.group(1) + " is not set");
+        }
+        // A Secret that was created from a file usually ends with a line break.
+        return JsonNodeFactory.instance.stringNode(
+                value.endsWith("\n") ? value.substring(0, value.length() - 1) : value);
     }
 
     static CommandException unreadable(Path path, IOException cause) {

@@ -28,7 +28,7 @@ public final class Removals {
     }
 
     /** Returns the lines for the deletion of a resource, given as the API returns it. */
-    static List<String> ofDeletion(JsonNode resource) {
+    public static List<String> ofDeletion(JsonNode resource) {
         List<String> lines = new ArrayList<>();
         for (String part : DELETED_PARTS) {
             JsonNode value = resource.at("/" + part);

@@ -2,6 +2,7 @@ package dev.holdfast.cli.session;
 
 import dev.holdfast.cli.api.ApiClient;
 import dev.holdfast.cli.api.CertificateAuthorities;
+import dev.holdfast.cli.api.ClientCertificate;
 import dev.holdfast.cli.api.ControlEndpoint;
 import dev.holdfast.cli.api.LocalQuickstart;
 import dev.holdfast.cli.exit.CommandException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -50,6 +52,20 @@ public final class Session {
     private @Nullable Path authoritiesFile;
 
     @Option(
+            names = "--client-cert",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Client certificate in PEM format. Requires --client-key and --ca-cert.")
+    private @Nullable Path certificateFile;
+
+    @Option(
+            names = "--client-key",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Unencrypted key of the client certificate, in PEM format.")
+    private @Nullable Path keyFile;
+
+    @Option(
             names = "--quickstart",
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
@@ -78,15 +94,39 @@ public final class Session {
      */
     public synchronized ApiClient api() {
         if (api == null) {
-            ControlEndpoint endpoint = selectEndpoint();
-            terminal().mask(endpoint.token());
-            Optional<SSLSocketFactory> sockets = Optional.ofNullable(authoritiesFile)
-                    .or(() -> environment.variable(CA_VARIABLE).map(Path::of))
-                    .filter(_ -> endpoint.server().startsWith("https:"))
-                    .map(CertificateAuthorities::trusting);
-            api = new ApiClient(endpoint, sockets, environment.newId());
+            api = connect(selectEndpoint());
         }
         return api;
+    }
+
+    /**
+     * Returns a client that sends the same credentials to another server of the installation.
+     *
+     * @throws CommandException if the URL is malformed, or there is no server or no token
+     */
+    public ApiClient api(String url) {
+        return connect(new ControlEndpoint(url, selectEndpoint().token()));
+    }
+
+    private ApiClient connect(ControlEndpoint endpoint) {
+        terminal().mask(endpoint.token());
+        Optional<Path> authorities = Optional.ofNullable(authoritiesFile)
+                .or(() -> environment.variable(CA_VARIABLE).map(Path::of));
+        Optional<KeyManager[]> identity = readIdentity(authorities.isPresent());
+        Optional<SSLSocketFactory> sockets = authorities
+                .filter(_ -> endpoint.server().startsWith("https:"))
+                .map(file -> CertificateAuthorities.trusting(file, identity));
+        return new ApiClient(endpoint, sockets, environment.newId());
+    }
+
+    private Optional<KeyManager[]> readIdentity(boolean hasAuthorities) {
+        if (certificateFile == null && keyFile == null) {
+            return Optional.empty();
+        }
+        if (certificateFile == null || keyFile == null || !hasAuthorities) {
+            throw CommandException.usage("a client certificate requires --client-cert, --client-key and --ca-cert");
+        }
+        return Optional.of(ClientCertificate.read(certificateFile, keyFile));
     }
 
     /** A quickstart's token is sent only to that quickstart. */

@@ -5,6 +5,8 @@ import dev.holdfast.model.journal.JournalEventType;
 /** The journal events of backups, in addition to those of their operations. */
 public enum BackupEvent implements JournalEventType {
     BACKUPS_ENABLED,
+    /** Each declared repository receives WAL and has a backup. */
+    BACKUPS_RUNNING,
     BACKUPS_DISABLED,
     BACKUPS_DEGRADED,
     BACKUPS_RECOVERED,

@@ -280,8 +280,8 @@ public final class BackupQueries {
                                         status.pendingSegments(),
                                         status.stalledFor().get().toSeconds()));
             } else if (!status.enabled()) {
-                problems.add("Node " + node.id() + " must be restarted to enable WAL archiving. Standbys are restarted"
-                        + " automatically; switch over or restart the primary.");
+                problems.add("Node " + node.id() + " must be restarted to enable WAL archiving. That happens"
+                        + " automatically, except on the primary if primaryUpdateStrategy is SUPERVISED.");
             }
             return Optional.of(status);
         } catch (RestClientException e) {

@@ -6,10 +6,12 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.declaration.AppliedBackups;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
@@ -46,6 +48,9 @@ final class BackupReconciler implements Reconciler<ClusterId> {
 
     /** Applies to a new problem, which is usually a cluster that is starting or failing over. */
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(3);
+
+    /** An upgrade may be waiting for the first backup. */
+    private static final Duration FIRST_BACKUP_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration FIRST_BACKUP_RETRY = Duration.ofMinutes(5);
 
@@ -119,18 +124,28 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         }
         boolean isNewProblem = !status.problems().isEmpty()
                 && problemsSince.computeIfAbsent(id, _ -> now).plus(INTERVAL).isAfter(now);
-        Function<StateView, Optional<BackupEvent>> event = view -> findEvent(view, status, isNewProblem);
+        Function<StateView, Optional<BackupEvent>> event =
+                view -> findEvent(view, settings.get(), status, isNewProblem);
         context.commit(
                 store.read(event),
                 Optional::isPresent,
                 event,
-                (change, type) -> record(change, type.orElseThrow(), status));
+                (change, type) -> record(change, type.orElseThrow(), settings.get(), status));
         status.repositories().forEach((name, repository) -> {
             if (repository.archiving() && repository.problems().contains(BackupQueries.NO_BACKUP)) {
                 startFirstBackup(id, name, context);
             }
         });
-        return isNewProblem ? SHORT_INTERVAL : INTERVAL;
+        if (isNewProblem) {
+            return SHORT_INTERVAL;
+        }
+        return status.archiving() && !isRunning(status) ? FIRST_BACKUP_INTERVAL : INTERVAL;
+    }
+
+    private static boolean isRunning(BackupStatus status) {
+        return status.repositories().values().stream()
+                .allMatch(repository ->
+                        repository.archiving() && !repository.backups().isEmpty());
     }
 
     private void startFirstBackup(ClusterId id, RepositoryName repository, ReconcileContext context) {
@@ -157,7 +172,8 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         signals.remove(cluster);
     }
 
-    private static Optional<BackupEvent> findEvent(StateView view, BackupStatus status, boolean isNewProblem) {
+    private static Optional<BackupEvent> findEvent(
+            StateView view, BackupSettings settings, BackupStatus status, boolean isNewProblem) {
         if (view.cluster(status.cluster()).isEmpty()) {
             return Optional.empty();
         }
@@ -165,19 +181,36 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         if (state.isEmpty()) {
             return Optional.of(BackupEvent.BACKUPS_ENABLED);
         }
-        if (isNewProblem || state.get().degraded() != status.problems().isEmpty()) {
+        if (!isNewProblem && state.get().degraded() == status.problems().isEmpty()) {
+            return Optional.of(state.get().degraded() ? BackupEvent.BACKUPS_RECOVERED : BackupEvent.BACKUPS_DEGRADED);
+        }
+        boolean running = isRunning(status);
+        boolean isRecorded = view.resource(AppliedBackups.TYPE, status.cluster())
+                .filter(applied -> applied.settings().equals(settings) && applied.running() == running)
+                .isPresent();
+        if (isRecorded || (!running && (isNewProblem || status.problems().isEmpty()))) {
             return Optional.empty();
         }
-        return Optional.of(state.get().degraded() ? BackupEvent.BACKUPS_RECOVERED : BackupEvent.BACKUPS_DEGRADED);
+        return Optional.of(running ? BackupEvent.BACKUPS_RUNNING : BackupEvent.BACKUPS_DEGRADED);
     }
 
-    private static void record(StateChange change, BackupEvent type, BackupStatus status) {
-        boolean degraded = type == BackupEvent.BACKUPS_DEGRADED;
-        String message = type == BackupEvent.BACKUPS_ENABLED
-                ? "Enabled backups to " + status.repository() + "."
-                : degraded ? String.join(" ", status.problems()) : "Backups and WAL archiving work again.";
-        change.record(JournalEntry.of(type, ACTOR, message).about(status.cluster()));
-        change.put(BackupState.TYPE, BackupState.of(change, status.cluster()).withDegraded(degraded));
+    private static void record(StateChange change, BackupEvent type, BackupSettings settings, BackupStatus status) {
+        ClusterId id = status.cluster();
+        String message = switch (type) {
+            case BACKUPS_ENABLED -> "Enabled backups to " + status.repository() + ".";
+            case BACKUPS_RUNNING -> "Each repository receives WAL and has a backup.";
+            case BACKUPS_DEGRADED -> String.join(" ", status.problems());
+            default -> "Backups and WAL archiving work again.";
+        };
+        change.record(JournalEntry.of(type, ACTOR, message).about(id));
+        if (type != BackupEvent.BACKUPS_RUNNING) {
+            change.put(BackupState.TYPE, BackupState.of(change, id).withDegraded(type == BackupEvent.BACKUPS_DEGRADED));
+        }
+        Revision version = change.resource(AppliedBackups.TYPE, id)
+                .map(AppliedBackups::version)
+                .orElse(Revision.NONE);
+        change.put(
+                AppliedBackups.TYPE, new AppliedBackups(id, settings, isRunning(status), status.problems(), version));
     }
 
     private static boolean isFirstBackupDue(StateView view, ClusterId id, RepositoryName repository) {
@@ -220,6 +253,7 @@ final class BackupReconciler implements Reconciler<ClusterId> {
                             BackupEvent.BACKUPS_DISABLED, ACTOR, "Disabled backups. The repository is unchanged.")
                     .about(id));
             change.delete(BackupState.TYPE, id);
+            change.delete(AppliedBackups.TYPE, id);
         });
         Objects.requireNonNull(known).remove(id);
         return INTERVAL;

@@ -10,14 +10,16 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec.PrimaryUpdateStrategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The decider's decision about a primary, combined with the handling of a scheduled switchover. Computing it has no
- * side effects.
+ * The decider's decision about a primary, combined with the switchovers that are scheduled or that complete a parameter
+ * rollout. Computing it has no side effects.
  *
  * @param stored the state on which the decision was made
  * @param startedSwitchover the scheduled switchover that the decision starts
@@ -51,7 +53,10 @@ public record PrimaryDecision(
         Optional<ScheduledSwitchover> due =
                 stored.scheduled().filter(switchover -> !input.now().isBefore(switchover.at()));
         if (due.isEmpty()) {
-            return new PrimaryDecision(stored, withoutSwitchover, Optional.empty(), Optional.empty());
+            FailoverDecision decision = withoutSwitchover.hasChanges()
+                    ? withoutSwitchover
+                    : decidePrimaryUpdate(decider, stored, input).orElse(withoutSwitchover);
+            return new PrimaryDecision(stored, decision, Optional.empty(), Optional.empty());
         }
         Optional<Rejection> expired = expiryRejection(stored, due.get(), input.now());
         if (expired.isPresent()) {
@@ -66,6 +71,19 @@ public record PrimaryDecision(
         boolean retryPeriodOver = !input.now().isBefore(due.get().at().plus(SCHEDULE_RETRY_PERIOD));
         return new PrimaryDecision(
                 stored, withoutSwitchover, Optional.empty(), rejected.filter(ignored -> retryPeriodOver));
+    }
+
+    /** An operator who has scheduled a switchover has chosen when the primary is interrupted. */
+    private static Optional<FailoverDecision> decidePrimaryUpdate(
+            FailoverDecider decider, ClusterPrimary stored, PrimaryDecisionInput input) {
+        return input.cluster()
+                .cluster()
+                .spec()
+                .as(PostgresClusterSpec.class)
+                .filter(spec -> spec.primaryUpdateStrategy() == PrimaryUpdateStrategy.UNSUPERVISED
+                        && stored.scheduled().isEmpty())
+                .flatMap(_ -> decider.primaryUpdate(input.toSnapshot(stored)))
+                .map(request -> decider.decide(input.withRequest(request).toSnapshot(stored)));
     }
 
     private static OperatorRequest switchoverRequest(ClusterPrimary stored, ScheduledSwitchover due) {

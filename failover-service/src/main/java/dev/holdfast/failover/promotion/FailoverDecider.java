@@ -98,6 +98,7 @@ public final class FailoverDecider {
                     .with(conditions.record().with(new SyncQuorumPlanner(conditions).degradedPrimaryState()))
                     .withoutRequest();
         }
+        conditions = new ParameterRollout(conditions).withSwitchoverCounted();
         conditions = NodeMaintenancePlanner.applyRequest(conditions, events);
         conditions = new RollbackCheck(conditions).withRollbackRecorded();
         conditions = new SwitchoverPreparation(conditions).withTimeoutRestarted();
@@ -156,6 +157,18 @@ public final class FailoverDecider {
         PrimaryRecord initial = PrimaryRecord.initial(lastKnownPrimary, 1, SyncQuorum.NONE, now);
         return InitialTransition.IMPORTED.apply(
                 initial.with(initial.primaryState().withConfirmed(false)), Optional.of(reason));
+    }
+
+    /** Returns the switchover or restart that completes a parameter rollout, if one is due and would be accepted. */
+    public Optional<OperatorRequest> primaryUpdate(FailoverSnapshot snapshot) {
+        FailoverConditions conditions = new FailoverConditions(snapshot, rules);
+        return new ParameterRollout(conditions)
+                .primaryUpdates().stream()
+                        .filter(request ->
+                                !snapshot.paused() && snapshot.operation().isEmpty())
+                        .filter(request -> OperatorRequestValidator.rejection(conditions, request)
+                                .isEmpty())
+                        .findFirst();
     }
 
     /** Returns why no automatic failover would start if the primary failed now; empty if one would. */

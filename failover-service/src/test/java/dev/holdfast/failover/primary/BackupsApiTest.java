@@ -25,6 +25,7 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.topology.PostgresClusterSpec;
+import dev.holdfast.platform.declaration.AppliedBackups;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.ResultActions;
@@ -344,7 +346,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
                 .allMatch(agent -> agent.backups.archive.equals(
                         Optional.of(new BackupLocation(db, BACKUPS).all().getFirst())));
         assertThat(operationsOfType(BackupOperations.BACKUP)).hasSize(1);
-        assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED");
+        assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED", "BACKUPS_RUNNING");
         Backup first = repository().backups.getFirst();
         assertThat(first.type()).isEqualTo(BackupType.FULL);
         assertThat(gauge("last.completed"))
@@ -353,6 +355,24 @@ class BackupsApiTest extends RecoveryApiTestBase {
         assertThat(gauge("last.verified")).isZero();
         assertThat(gauge("size")).isEqualTo(100);
         assertThat(gauge("problems")).isZero();
+    }
+
+    @Test
+    void confirmsBackupsOnlyWhileTheyRun() {
+        Supplier<Optional<Boolean>> running = () -> CLUSTERS.store.read(
+                view -> view.resource(AppliedBackups.TYPE, db).map(AppliedBackups::running));
+        startWithBackups(BACKUPS);
+        reconcileBackupsUntil(() -> running.get().isPresent());
+        assertThat(running.get()).as("there is no backup yet").contains(false);
+
+        repository().add(BackupType.FULL, Optional.empty());
+        reconcileBackupsUntil(() -> running.get().orElseThrow());
+
+        repository().error = Optional.of("Connection refused");
+        backupReconciler.runOnce();
+        skipTime(Duration.ofMinutes(2));
+        backupReconciler.runOnce();
+        assertThat(running.get()).contains(false);
     }
 
     @Test

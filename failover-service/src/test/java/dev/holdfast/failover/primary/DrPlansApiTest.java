@@ -22,11 +22,14 @@ import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.secret.Secret;
+import dev.holdfast.platform.declaration.Ownership;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,19 @@ class DrPlansApiTest extends FailoverApiTestBase {
 
     private ResultActions read(String path) throws Exception {
         return mvc.perform(withScope("read", get(path)));
+    }
+
+    @Test
+    void recordsOwnerUntilPlanIsDeleted() throws Exception {
+        String id = "plan-" + db;
+        Supplier<Optional<String>> owner = () -> CLUSTERS.store.read(
+                view -> view.resource(Ownership.TYPE, "dr-plan", id).map(Ownership::owner));
+
+        mvc.perform(declaration(APPROVE_AND_SWITCH).param("owner", "me")).andExpect(status().isCreated());
+        assertThat(owner.get()).contains("me");
+
+        mvc.perform(withScope("admin", delete(plan() + "?confirm=" + id))).andExpect(status().isNoContent());
+        assertThat(owner.get()).isEmpty();
     }
 
     private static OperationId acceptedId(ResultActions response) throws Exception {

@@ -83,6 +83,7 @@ final class FakeAgent implements AgentApi {
     List<String> editedSettings = List.of();
 
     private Map<String, String> parameters = Map.of();
+    private String sharedBuffers = "";
     final Set<String> slots = new HashSet<>();
     private Optional<NodeParameters.RejectedParameters> rejected = Optional.empty();
 
@@ -268,6 +269,7 @@ final class FakeAgent implements AgentApi {
             case CommandAction.Restart restart -> {
                 boolean restarts = !failsRestart;
                 lastRestartId = restarts ? restart.id() : lastRestartId;
+                sharedBuffers = restarts ? parameters.getOrDefault("shared_buffers", "") : sharedBuffers;
                 yield restarts;
             }
             case CommandAction.Lease granted -> {
@@ -364,9 +366,20 @@ final class FakeAgent implements AgentApi {
                 List.of(),
                 Optional.ofNullable(lastRestartId),
                 Optional.of(new NodeParameters(
-                        ServerParameters.digest(parameters), rejected, List.of(), Map.of(), List.of(), List.of())),
+                        ServerParameters.digest(parameters),
+                        rejected,
+                        pendingRestart(),
+                        Map.of(),
+                        List.of(),
+                        List.of())),
                 List.copyOf(slots),
                 new DataLossExposure(lease, Optional.empty(), List.of()));
+    }
+
+    private List<String> pendingRestart() {
+        return sharedBuffers.equals(parameters.getOrDefault("shared_buffers", ""))
+                ? List.of()
+                : List.of("shared_buffers");
     }
 
     private AgentReport.Sender sender() {

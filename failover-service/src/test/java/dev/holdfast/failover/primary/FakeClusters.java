@@ -183,6 +183,11 @@ final class FakeClusters {
         declare(cluster, POSTGRES.withParameters(parameters));
     }
 
+    void declareParameters(
+            ClusterId cluster, Map<String, String> parameters, PostgresClusterSpec.PrimaryUpdateStrategy strategy) {
+        declare(cluster, POSTGRES.withParameters(parameters).withPrimaryUpdateStrategy(strategy));
+    }
+
     /** Sets the cluster's roles and its {@code pg_hba.conf} records. */
     void declareObjects(ClusterId cluster, Map<String, RoleSpec> roles, List<String> hba) {
         declare(cluster, POSTGRES.withRoles(roles).withHba(hba));

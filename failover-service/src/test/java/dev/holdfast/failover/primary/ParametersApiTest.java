@@ -10,9 +10,11 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
+import dev.holdfast.model.topology.PostgresClusterSpec.PrimaryUpdateStrategy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.ResultActions;
 
@@ -68,6 +70,31 @@ class ParametersApiTest extends FailoverApiTestBase {
         assertThat(wasConfigured("c")).isFalse();
         assertThat(wasConfigured("a")).isFalse();
         assertThat(CLUSTERS.eventTypes(db)).containsOnlyOnce(EventType.PARAMETERS_REJECTED);
+    }
+
+    @Test
+    void switchesOverOnceToApplyParameterThatNeedsRestart() {
+        awaitSteady();
+
+        CLUSTERS.declareParameters(db, Map.of("shared_buffers", "1GB"));
+        reconcileUntil(() -> stage().equals(Optional.of(Stage.DONE)));
+
+        assertThat(CLUSTERS.primary(db).record().primaryState().primary()).isEqualTo(CLUSTERS.agent(db, "b").node);
+        assertThat(CLUSTERS.eventTypes(db)).containsOnlyOnce(EventType.FAILOVER_STARTED);
+    }
+
+    @Test
+    void leavesSwitchoverToOperatorWhileUpdatesAreSupervised() {
+        awaitSteady();
+        CLUSTERS.declareParameters(db, Map.of("shared_buffers", "1GB"), PrimaryUpdateStrategy.SUPERVISED);
+
+        reconcileUntil(() -> CLUSTERS.eventTypes(db).contains(EventType.PARAMETERS_ROLLOUT_WAITING));
+        AtomicInteger rounds = new AtomicInteger();
+        reconcileUntil(() -> rounds.incrementAndGet() > 10);
+        assertThat(CLUSTERS.eventTypes(db)).doesNotContain(EventType.FAILOVER_STARTED);
+
+        CLUSTERS.declareParameters(db, Map.of("shared_buffers", "1GB"), PrimaryUpdateStrategy.UNSUPERVISED);
+        reconcileUntil(() -> stage().equals(Optional.of(Stage.DONE)));
     }
 
     @Test

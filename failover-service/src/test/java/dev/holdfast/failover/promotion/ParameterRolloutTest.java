@@ -5,16 +5,21 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.ServerParameters;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
+import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -209,7 +214,7 @@ class ParameterRolloutTest {
         runToCompletion();
 
         assertThat(history).containsExactly("b has 200", "b restarts", "c has 200", "c restarts", "a has 200");
-        assertThat(stage()).as("the primary is restarted by an operator").isEqualTo(Stage.RUNNING);
+        assertThat(stage()).as("the primary awaits its restart").isEqualTo(Stage.RUNNING);
 
         restart(A);
         runToCompletion();
@@ -234,6 +239,75 @@ class ParameterRolloutTest {
         assertThat(history)
                 .containsExactly("a has 50", "a restarts", "b has 50", "b restarts", "c has 50", "c restarts");
         assertThat(stage()).isEqualTo(Stage.DONE);
+    }
+
+    private Optional<OperatorRequest> primaryUpdate() {
+        return new FailoverDecider().primaryUpdate(failoverScenario.snapshot());
+    }
+
+    @Test
+    void switchesOverOnlyWhileAllStandbysAreUpdatedAndFailoverIsNotPaused() {
+        declared = Map.of("max_connections", "200");
+        while (server(A).written.isEmpty()) {
+            assertThat(primaryUpdate()).isEmpty();
+            report();
+            decide().commands().forEach(this::execute);
+        }
+        runToCompletion();
+        assertThat(primaryUpdate()).containsInstanceOf(OperatorRequest.Switchover.class);
+
+        failoverScenario.paused = true;
+        assertThat(primaryUpdate()).isEmpty();
+        failoverScenario.paused = false;
+        failoverScenario.markUnreachable(C);
+        assertThat(primaryUpdate()).isEmpty();
+    }
+
+    @Test
+    void repeatsAbortedSwitchoverTwiceAfterAMinute() {
+        declared = Map.of("shared_buffers", "1GB");
+        runToCompletion();
+        for (int attempt = 0; attempt < 3; attempt++) {
+            PrimaryRecord before = failoverScenario.record;
+            failoverScenario.request = primaryUpdate();
+            assertThat(decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+            failoverScenario.record = before.with(failoverScenario.record.maintenanceTasks())
+                    .transitionTo(FailoverPhase.STEADY, failoverScenario.now, Optional.empty());
+            assertThat(primaryUpdate()).isEmpty();
+            failoverScenario.advanceClock(Duration.ofMinutes(1));
+            report();
+        }
+        assertThat(primaryUpdate()).isEmpty();
+    }
+
+    @Test
+    void restartsPrimaryInPlaceToLowerLimit() {
+        declared = Map.of("max_connections", "50");
+        runToCompletion();
+
+        failoverScenario.request = primaryUpdate();
+        runToCompletion();
+
+        assertThat(history)
+                .containsSubsequence("a has 50", "a restarts", "b has 50", "b restarts", "c has 50", "c restarts");
+        assertThat(stage()).isEqualTo(Stage.DONE);
+    }
+
+    @Test
+    void keepsPrimaryInItsRegion() {
+        declared = Map.of("shared_buffers", "1GB");
+        runToCompletion();
+
+        moveToOtherRegion(B);
+        assertThat(primaryUpdate().flatMap(OperatorRequest::promotionTarget)).contains(C);
+        moveToOtherRegion(C);
+        assertThat(primaryUpdate()).containsInstanceOf(OperatorRequest.Restart.class);
+    }
+
+    private void moveToOtherRegion(NodeId node) {
+        failoverScenario.members.replaceAll(member -> member.id().equals(node)
+                ? new Member(node, new RegionId("remote"), member.zone(), member.priority() + 1, false)
+                : member);
     }
 
     @Test

@@ -20,12 +20,12 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.region.declaration.NodeMapper;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Derives the status of nodes and clusters. All verdicts must come from {@link CurrentHealth}. */
 public final class TopologyStatus {
@@ -50,17 +50,16 @@ public final class TopologyStatus {
         return new NodeView(node.id(), node.version(), NodeMapper.toDeclaration(node), status);
     }
 
-    /** Returns the status of the cluster, whose conditions end with {@code objectsApplied} if that is present. */
+    /** @param applied the result of {@link AppliedConditions#of} */
     public static ClusterStatus ofCluster(
-            ClusterSnapshot cluster, Optional<GlobalPause> globalPause, Optional<Condition> objectsApplied) {
+            ClusterSnapshot cluster, Optional<GlobalPause> globalPause, List<Condition> applied) {
         boolean needsPrimary = cluster.cluster().spec().hasPrimary();
-        List<Condition> conditions = new ArrayList<>();
-        conditions.add(needsPrimary ? primaryReady(cluster) : anyNodeReady(cluster));
-        conditions.add(healthy(cluster.nodes(), cluster.health()));
-        objectsApplied.ifPresent(conditions::add);
+        Stream<Condition> service = Stream.of(
+                needsPrimary ? primaryReady(cluster) : anyNodeReady(cluster),
+                healthy(cluster.nodes(), cluster.health()));
         return new ClusterStatus(
                 cluster.cluster().version(),
-                List.copyOf(conditions),
+                Stream.concat(service, applied.stream()).toList(),
                 cluster.cluster().spec().redundancy(),
                 cluster.nodes().stream().map(node -> nodeView(node, cluster)).toList(),
                 cluster.primary().map(primary -> PrimaryView.of(globalPause, primary)));

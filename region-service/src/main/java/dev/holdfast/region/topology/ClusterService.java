@@ -14,7 +14,6 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.platform.objects.ObjectsState;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -36,6 +35,7 @@ import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.status.AppliedConditions;
 import dev.holdfast.region.status.CurrentHealth;
 import dev.holdfast.region.status.TopologyStatus;
 import dev.holdfast.region.store.Workloads;
@@ -80,7 +80,7 @@ final class ClusterService {
                 cluster.id(),
                 cluster.version(),
                 toDeclaration(cluster, declaredNodes(nodes, dynamicNodeIds(view, cluster.id(), nodes))),
-                TopologyStatus.ofCluster(snapshot, view.globalPause(), ObjectsState.conditionOf(view, snapshot)));
+                TopologyStatus.ofCluster(snapshot, view.globalPause(), AppliedConditions.of(view, snapshot)));
     }
 
     /**

@@ -9,6 +9,8 @@ import dev.holdfast.api.Page;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.platform.declaration.OwnerClaim;
+import dev.holdfast.platform.declaration.Ownership;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
@@ -98,15 +100,19 @@ class ClustersController {
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = NodesController.REASON_DESCRIPTION) @RequestParam Optional<String> reason,
             @Parameter(description = CONFIRM_DESCRIPTION) @RequestParam Optional<ClusterId> confirm,
+            @Parameter(description = OwnerClaim.OWNER_DESCRIPTION) @RequestParam Optional<String> owner,
+            @Parameter(description = OwnerClaim.TAKE_DESCRIPTION) @RequestParam(defaultValue = "false")
+                    boolean takeOwnership,
             @RequestBody ClusterSpec declaration,
             WriteRequest request) {
         var overrides =
                 new ClusterService.Overrides(NodesController.authorizeForce(force, reason), new Confirmation(confirm));
         ClusterService.Validated validated = service.validate(declaration);
-        return writes.execute(
-                request,
-                Optional.of(declaration),
-                change -> service.declare(change, request.preconditions(), id, validated, overrides));
+        return writes.execute(request, Optional.of(declaration), change -> {
+            var response = service.declare(change, request.preconditions(), id, validated, overrides);
+            new OwnerClaim(owner, takeOwnership).record(change, Ownership.CLUSTER, id.value());
+            return response;
+        });
     }
 
     @PatchMapping(

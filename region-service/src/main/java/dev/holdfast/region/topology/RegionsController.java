@@ -9,6 +9,8 @@ import dev.holdfast.api.RegionSpec;
 import dev.holdfast.api.RegionView;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.declaration.OwnerClaim;
+import dev.holdfast.platform.declaration.Ownership;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
@@ -16,6 +18,7 @@ import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -81,11 +84,17 @@ class RegionsController {
     @ApiResponse(responseCode = "200", description = "The updated region")
     @ApiResponse(responseCode = "201", description = "The new region")
     ResponseEntity<RegionView> declare(
-            @PathVariable RegionId id, @RequestBody RegionSpec declaration, WriteRequest request) {
-        return writes.execute(
-                request,
-                Optional.of(declaration),
-                change -> service.declare(change, request.preconditions(), id, declaration));
+            @PathVariable RegionId id,
+            @Parameter(description = OwnerClaim.OWNER_DESCRIPTION) @RequestParam Optional<String> owner,
+            @Parameter(description = OwnerClaim.TAKE_DESCRIPTION) @RequestParam(defaultValue = "false")
+                    boolean takeOwnership,
+            @RequestBody RegionSpec declaration,
+            WriteRequest request) {
+        return writes.execute(request, Optional.of(declaration), change -> {
+            var response = service.declare(change, request.preconditions(), id, declaration);
+            new OwnerClaim(owner, takeOwnership).record(change, Ownership.REGION, id.value());
+            return response;
+        });
     }
 
     @PatchMapping(

@@ -12,9 +12,15 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
+import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.declaration.AppliedBackups;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.SettableClock;
@@ -22,6 +28,9 @@ import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.store.RegionResources;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +172,74 @@ class ResourceStatusApiTest extends ApiTest {
         });
 
         assertThat(condition("clusters/orders", "READY")).isEqualTo(expected);
+    }
+
+    @Test
+    void parametersAreAppliedOnlyByARolloutOfTheSameValuesToEveryNode() {
+        assertThat(condition("clusters/orders", "PARAMETERS_APPLIED")).isEqualTo("TRUE APPLIED");
+        expectSuccess(patch("/api/v1/clusters/orders", """
+                {"parameters": {"max_connections": 200, "synchronous_commit": true}}"""));
+        String digest = ServerParameters.digest(Map.of("max_connections", "200", "synchronous_commit", "on"));
+        Set<NodeId> nodes = store.read(
+                view -> view.nodesOf(ORDERS_ID).stream().map(Node::id).collect(Collectors.toSet()));
+
+        assertThat(afterRollout("earlier", Stage.DONE, nodes)).isEqualTo("UNKNOWN NOT_STARTED");
+        assertThat(afterRollout(digest, Stage.RUNNING, Set.of())).isEqualTo("FALSE ROLLING_OUT");
+        assertThat(afterRollout(digest, Stage.STOPPED, Set.of())).isEqualTo("FALSE REJECTED");
+        assertThat(afterRollout(digest, Stage.DONE, Set.of(new NodeId("pg-1")))).isEqualTo("FALSE ROLLING_OUT");
+        assertThat(afterRollout(digest, Stage.DONE, nodes)).isEqualTo("TRUE APPLIED");
+    }
+
+    private String afterRollout(String digest, Stage stage, Set<NodeId> appliedOn) {
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.PARAMETERS_ROLLED_OUT, "test", "changed")
+                    .about(ORDERS_ID));
+            ClusterPrimary stored = change.primary(ORDERS_ID).orElseThrow();
+            Rollout rollout = new Rollout(digest, Set.of(), stage, "", appliedOn, 0);
+            FencingToken token = stored.record().fencingToken();
+            return change.put(stored.with(stored.record()
+                    .with(MaintenanceTasks.NONE.with(rollout))
+                    .withFencingToken(new FencingToken(token.epoch(), token.step() + 1))));
+        });
+        return condition("clusters/orders", "PARAMETERS_APPLIED");
+    }
+
+    @Test
+    void backupsAreAppliedOnlyByACheckOfTheSameSettings() {
+        expectSuccess(
+                patch("/api/v1/clusters/orders", "{\"backup\": {\"repository\": {\"directory\": \"/backups\"}}}"));
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "changed")
+                    .about(ORDERS_ID));
+            var settings =
+                    change.cluster(ORDERS_ID).orElseThrow().spec().backup().orElseThrow();
+            return change.put(
+                    AppliedBackups.TYPE, new AppliedBackups(ORDERS_ID, settings, true, List.of(), Revision.NONE));
+        });
+        assertThat(condition("clusters/orders", "BACKUPS_APPLIED")).isEqualTo("TRUE APPLIED");
+
+        expectSuccess(
+                patch("/api/v1/clusters/orders", "{\"backup\": {\"secondRepository\": {\"directory\": \"/second\"}}}"));
+        assertThat(condition("clusters/orders", "BACKUPS_APPLIED")).isEqualTo("UNKNOWN NOT_CONFIRMED");
+    }
+
+    @Test
+    void ownershipIsExclusiveAndEndsWithTheResource() {
+        expectSuccess(put("/api/v1/clusters/blog?owner=helm/a", "{}"));
+        expectSuccess(put("/api/v1/clusters/blog", "{\"drainTimeout\": \"5s\"}"));
+        assertThat(put("/api/v1/clusters/blog?owner=helm/b", "{}"))
+                .hasStatus(HttpStatus.CONFLICT)
+                .bodyText()
+                .contains("owned-by-other", "helm/a");
+        assertThat(read("clusters/blog").at("/spec/drainTimeout").asString()).isEqualTo("5s");
+        assertThat(read("ownerships?owner=helm/a").findValuesAsString("id")).containsExactly("blog");
+
+        expectSuccess(put("/api/v1/clusters/blog?owner=helm/b&takeOwnership=true", "{}"));
+        assertThat(read("ownerships?owner=helm/a").path("items")).isEmpty();
+
+        expectSuccess(delete("/api/v1/clusters/blog"));
+        expectSuccess(put("/api/v1/clusters/blog", "{}"));
+        assertThat(read("ownerships").path("items")).isEmpty();
     }
 
     @Test

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.secret.SecretNotation;
 import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
@@ -17,6 +19,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
@@ -75,6 +78,7 @@ public final class HoldfastJson {
         return builder.addModule(durationModule())
                 .addModule(new SimpleModule("holdfast-secrets").addDeserializer(Secret.class, new SecretReader()))
                 .addMixIn(ClusterSpec.class, NoFallbackType.class)
+                .addMixIn(PostgresClusterSpec.class, ParameterValues.class)
                 .addHandler(new MissingTypeHandler())
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -121,6 +125,12 @@ public final class HoldfastJson {
         public Secret deserialize(JsonParser parser, DeserializationContext context) {
             return Secret.of(context.readValue(parser, String.class));
         }
+    }
+
+    /** The model does not depend on Jackson's implementation, so it cannot name a reader itself. */
+    interface ParameterValues {
+        @JsonDeserialize(contentUsing = ParameterValueReader.class)
+        Map<String, String> parameters();
     }
 
     /** Jackson would also use the default subtype for an unknown type, and so read it as a different kind. */

@@ -78,6 +78,8 @@ public enum EventType implements JournalEventType {
     NODE_RESTART_ABORTED,
     /** The declared PostgreSQL parameters changed and are being applied to one server at a time. */
     PARAMETERS_ROLLOUT_STARTED,
+    /** The rollout needs a restart of the primary, or the removal of a setting that overrides a parameter. */
+    PARAMETERS_ROLLOUT_WAITING,
     PARAMETERS_ROLLED_OUT,
     /** A server could not run with the declared parameters, so they are not applied to the other servers. */
     PARAMETERS_REJECTED,

@@ -78,9 +78,17 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
      * @param digest digest of the declared parameters
      * @param names parameters being set or removed
      * @param stage progress. {@code STOPPED} means that a server rejected the parameters.
-     * @param detail reason that the rollout stopped. Otherwise empty.
+     * @param detail reason that the rollout stopped, or the restart or override that it last waited for. Otherwise empty.
+     * @param appliedOn nodes on which the parameters were in effect when the rollout completed
+     * @param switchovers number of switchovers that the rollout has started
      */
-    public record Rollout(@Identity String digest, Set<String> names, Stage stage, String detail) {
+    public record Rollout(
+            @Identity String digest,
+            Set<String> names,
+            Stage stage,
+            String detail,
+            Set<NodeId> appliedOn,
+            Integer switchovers) {
 
         public enum Stage {
             RUNNING,
@@ -93,10 +101,20 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
         public Rollout {
             names = Set.copyOf(names);
             detail = requireNonNullElse(detail, "");
+            appliedOn = Set.copyOf(requireNonNullElse(appliedOn, Set.of()));
+            switchovers = requireNonNullElse(switchovers, 0);
+        }
+
+        public Rollout(String digest, Set<String> names, Stage stage, String detail) {
+            this(digest, names, stage, detail, Set.of(), 0);
         }
 
         public Rollout withStage(Stage next, String newDetail) {
-            return new Rollout(digest, names, next, newDetail);
+            return new Rollout(digest, names, next, newDetail, appliedOn, switchovers);
+        }
+
+        public Rollout withAnotherSwitchover() {
+            return new Rollout(digest, names, stage, detail, appliedOn, switchovers + 1);
         }
     }
 

@@ -35,7 +35,11 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param id cluster ID. Optional; must match the path.
  * @param listeners TCP ports that the gateways open for this cluster. Defaults to none.
  * @param failover failover policy
- * @param parameters PostgreSQL parameters for all servers, by name. Defaults to none.
+ * @param parameters PostgreSQL parameters for all servers, by name. Numbers and booleans are stored as strings, booleans
+ *     as {@code on} and {@code off}. Defaults to none.
+ * @param primaryUpdateStrategy how parameters that need a restart take effect on the primary. With {@code UNSUPERVISED},
+ *     Holdfast switches over, or restarts the primary if a switchover cannot apply them. With {@code SUPERVISED}, an
+ *     operator does. Defaults to {@code UNSUPERVISED}.
  * @param roles roles by name. Removing one leaves the role unchanged. Defaults to none.
  * @param databases databases by name. Removing one leaves the database unchanged. Defaults to none.
  * @param hba {@code pg_hba.conf} records for clients on all servers, in order. They follow the records of Holdfast and of
@@ -63,6 +67,8 @@ public record PostgresClusterSpec(
                         @Pattern(regexp = PARAMETER_NAME_PATTERN, message = "must be a valid parameter name") String,
                         @NotNull @Size(max = MAX_VALUE_LENGTH) String>
                 parameters,
+
+        PrimaryUpdateStrategy primaryUpdateStrategy,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = MAX_OBJECTS)
         Map<@Pattern(regexp = ObjectNames.PATTERN, message = ObjectNames.MESSAGE) String, @NotNull @Valid RoleSpec>
@@ -115,7 +121,16 @@ public record PostgresClusterSpec(
         RESTORE
     }
 
+    /** Who interrupts the primary for a change that needs a restart. */
+    public enum PrimaryUpdateStrategy {
+        /** Holdfast, as soon as all standbys run with the change. */
+        UNSUPERVISED,
+        /** An operator. */
+        SUPERVISED
+    }
+
     public PostgresClusterSpec {
+        primaryUpdateStrategy = requireNonNullElse(primaryUpdateStrategy, PrimaryUpdateStrategy.UNSUPERVISED);
         listeners = requireNonNullElse(listeners, Listeners.NONE);
         failover = requireNonNullElse(failover, FailoverPolicy.DEFAULT);
         bootstrap = requireNonNullElse(bootstrap, Bootstrap.INITDB);

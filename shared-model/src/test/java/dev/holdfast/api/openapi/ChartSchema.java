@@ -33,6 +33,14 @@ final class ChartSchema {
         ObjectNode postgresql = chart.convert(api.requiredAt("/components/schemas/PostgresClusterSpec"));
         postgresql.withObjectProperty("properties").remove(List.of("type", "id", "check", "hba", "nodes"));
         chart.definitions.set("postgresql", postgresql);
+        // The API converts these to strings, which are all that generated clients need.
+        for (JsonNode cluster : List.of(postgresql, chart.definitions.required("PostgresClusterSpec"))) {
+            cluster.withObject("/properties/parameters/additionalProperties")
+                    .putArray("type")
+                    .add("string")
+                    .add("number")
+                    .add("boolean");
+        }
         return chart.definitions;
     }
 

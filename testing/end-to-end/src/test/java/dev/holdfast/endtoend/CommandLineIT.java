@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The holdfast script against the default quickstart. {@link QuickstartLifecycleIT} runs the slow commands. */
 @ExtendWith(DefaultQuickstart.class)
@@ -87,6 +90,69 @@ class CommandLineIT {
         } finally {
             deleteCreated(created);
         }
+    }
+
+    @Test
+    @Tag("system")
+    void waitsForParametersAndNamesAnInvalidOne() throws Exception {
+        DatabaseControl database = quickstart.databaseControl();
+        database.awaitHealthy(TIMEOUT);
+        ObjectNode manifest = JsonMapper.shared()
+                .readTree(holdfast.run("get cluster db -o json", "", 0).out())
+                .asObject()
+                .without("version");
+        String original = manifest.toString();
+        ObjectNode parameters = manifest.withObject("/spec/parameters");
+        String apply = "apply -f - --wait --timeout 100s";
+        holdfast.run(apply, original, 0);
+        long epoch = database.epoch();
+
+        parameters.put("work_mem", "16mb");
+        assertThat(holdfast.run(apply, manifest.toString(), 7).err()).contains("PARAMETERS_APPLIED", "work_mem");
+
+        parameters.put("work_mem", "16MB").put("max_connections", 123).put("jit", false);
+        holdfast.run(apply, manifest.toString(), 0);
+        assertThat(database.epoch()).as("one switchover").isEqualTo(epoch + 1);
+        assertOnEveryNode("SELECT current_setting('max_connections') || current_setting('jit')", "123off");
+
+        holdfast.run(apply, original, 0);
+        assertThat(database.epoch())
+                .as("a lower limit needs a restart in place")
+                .isEqualTo(epoch + 1);
+        assertOnEveryNode("SELECT current_setting('max_connections')::int < 123", "t");
+    }
+
+    private void assertOnEveryNode(String query, String expected) throws Exception {
+        for (String node : List.of("db-1", "db-2", "db-3")) {
+            Installation server = new Installation(
+                    quickstart.gateway(),
+                    quickstart.control(),
+                    Objects.requireNonNull(quickstart.database().servers().get(node))
+                            .address(),
+                    quickstart.secret("database"));
+            assertThat(server.query(query)).as(node).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void prunesARenamedClusterButNoOther() throws Exception {
+        String apply = "apply -f - --owner test --prune";
+        String blog = """
+                {kind: Cluster, id: blog, spec: {routes: [{host: blog.example.com}], check: {type: HTTP, path: /health},
+                  nodes: [{id: blog-1, region: local, zone: a, address: "%s"}]}}""".formatted(URI.create(quickstart.node("node-1")).getAuthority());
+        holdfast.run(apply, blog, 0);
+        await().atMost(TIMEOUT).until(() -> quickstart.control().isInRotation("blog-1"));
+
+        assertThat(holdfast.run(apply, blog.replace("id: blog,", "id: news,"), 0)
+                        .out())
+                .containsSubsequence("cluster/blog pruned", "cluster/news created");
+        await().atMost(TIMEOUT).until(() -> quickstart.control().isInRotation("blog-1"));
+
+        assertThat(holdfast.run(apply, "items: []", 3).err()).contains("cannot prune cluster/news");
+        assertThat(holdfast.run(apply + " --confirm news", "items: []", 0).out().lines())
+                .filteredOn(line -> line.endsWith(" pruned"))
+                .containsExactly("cluster/news pruned");
     }
 
     private String curl(String subdomain, String target) throws Exception {

@@ -107,6 +107,26 @@ class HelmInstallIT {
                 + " sh -c 'psql -XAt \"$(cat /run/secrets/postgresql/shop/uri)\" -c \"" + sql + "\"'");
     }
 
+    @Test
+    @Order(3)
+    void succeedsOnlyWhenParametersAreInEffect() throws Throwable {
+        String upgrade = "helm upgrade" + RELEASE + VALUES + WAIT + " --set postgresClusters.db.postgresql.parameters.";
+        String logs = "logs --tail -1 -l app.kubernetes.io/component=declare";
+        Installation installation = connect();
+
+        installation.underLoad("parameters", () -> {
+            assertThat(shell.attempt(upgrade + "work_mem=16mb,clusters.old.drainTimeout=1s")
+                            .status())
+                    .isNotZero();
+            assertThat(kubectl(logs)).contains("cluster/old created", "work_mem");
+
+            shell.run(upgrade + "shared_buffers=8192");
+            assertThat(kubectl(logs)).contains("cluster/old pruned");
+            assertThat(installation.query("SHOW shared_buffers")).isEqualTo("64MB");
+            shell.run("helm upgrade" + RELEASE + VALUES + WAIT);
+        });
+    }
+
     /** Helm 4.2.0's --dry-run=server accepts objects that the API server rejects, so kubectl validates them. */
     @Test
     @Order(3)

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,28 +160,14 @@ class HelmValuesIT {
                 .containsIgnoringWhitespaces("- name: backups persistentVolumeClaim: claimName: shared");
     }
 
-    /** Runs the Job's script on the rendered declaration, with a curl that prints the request body to a file. */
     @Test
-    void insertsBackupSecretsOnlyIntoTheRequest(@TempDir Path directory) throws Exception {
-        String job = SHELL.run("helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml"
-                + " --show-only templates/declarations.yaml");
-        assertThat(job)
+    void passesBackupSecretsOnlyThroughTheEnvironment() throws Exception {
+        assertThat(SHELL.run("helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml"
+                        + " --show-only templates/declarations.yaml"))
                 .contains("encryptionKey: ${DECLARED_SECRET_1}", "secretAccessKey: ${DECLARED_SECRET_2}")
+                .contains("--expand-env=DECLARED_SECRET_")
                 .containsIgnoringWhitespaces(
                         "- name: DECLARED_SECRET_1 valueFrom: secretKeyRef: key: encryption-key name: orders-backup");
-        Files.writeString(directory.resolve("clusters.orders.yaml"), job);
-        Files.writeString(directory.resolve("token"), "token");
-        Files.writeString(directory.resolve("curl"), """
-            #!/bin/sh
-            for argument; do case $argument in @/*) cat "${argument#@}" >"$WORK/body" ;; esac; done
-            printf ' 200'
-            """);
-
-        new Shell(Map.of("WORK", directory.toString(), "DECLARED_SECRET_1", "a'b&c\\d#$e\n"))
-                .run("chmod +x \"$WORK/curl\" && PATH=\"$WORK:$PATH\""
-                        + " deploy/images/holdfast-declare http://region \"$WORK/token\" \"$WORK\"");
-
-        assertThat(directory.resolve("body")).content().contains("encryptionKey: 'a''b&c\\d#$e'\n");
     }
 
     @Test
@@ -210,7 +195,7 @@ class HelmValuesIT {
                 + " --set 'drPlans.lost.steps[0].id=notify,drPlans.lost.steps[0].http.url=https://example.com'";
 
         assertThat(SHELL.run(plan))
-                .contains("dr-plans.lost.yaml", "- https://holdfast-failover.", "\"pg-db\",\"declare\"");
+                .contains("kind: DrPlan", "--failover-server=https://holdfast-failover.", "\"pg-db\",\"declare\"");
         assertThat(SHELL.attempt(plan + " --set 'drPlans.lost.steps[0].http.authorization=secret'")
                         .errors())
                 .contains("drPlans.lost.steps[0].http.authorization");
@@ -225,57 +210,24 @@ class HelmValuesIT {
 
         assertThat(SHELL.run(TEMPLATE + "--namespace shop -f '" + values + "'"))
                 .containsIgnoringWhitespaces(
-                        "alert-rules.NODE_DOWN.yaml: | {} alert-rules.REPLICATION_LAG.yaml: | threshold: 268435456")
-                .contains("- https://holdfast-health-pods.shop.svc:9201")
+                        "- id: NODE_DOWN kind: AlertRule spec: {} - id: REPLICATION_LAG kind: AlertRule spec: threshold: 268435456")
+                .contains("--health-server=https://holdfast-health-pods.shop.svc:9201")
                 .containsPattern("component: health\\s+policyTypes:[^\\]]*][^\\]]*\"declare\"]");
     }
 
     @Test
-    void sendsEachDeclarationToItsService(@TempDir Path directory) throws Exception {
-        for (String name : List.of("alert-rules.NODE_DOWN", "clusters.web", "dr-plans.lost", "regions.west")) {
-            Files.writeString(directory.resolve(name + ".yaml"), "{}");
-        }
-        Files.writeString(directory.resolve("token"), "token");
-        Files.writeString(directory.resolve("curl"), """
-            #!/bin/sh
-            for argument; do case $argument in http:*) echo "$argument" >>"$WORK/urls" ;; esac; done
-            printf ' 200'
-            """);
-
-        new Shell(Map.of("WORK", directory.toString()))
-                .run("chmod +x \"$WORK/curl\" && PATH=\"$WORK:$PATH\" deploy/images/holdfast-declare"
-                        + " http://region \"$WORK/token\" \"$WORK\" http://failover http://health");
-
-        assertThat(Files.readAllLines(directory.resolve("urls")))
-                .containsExactly(
-                        "http://region/api/v1/regions/west",
-                        "http://region/api/v1/clusters/web",
-                        "http://failover/api/v1/dr-plans/lost",
-                        "http://health/api/v1/alert-rules/NODE_DOWN");
+    void prunesOnlyWhatTheReleaseOwnsAndWaits() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + "--namespace shop --set 'confirmRemovals={db,web}'"))
+                .contains("- --owner=helm/shop/holdfast\n", "- --prune\n", "- --wait\n", "- --allow-removals=db,web\n");
     }
 
     @Test
-    void forcesOnlyTheConfirmedClusters(@TempDir Path directory) throws Exception {
-        for (String name : List.of("clusters.web", "clusters.web-2", "regions.web-2", "dr-plans.lost")) {
-            Files.writeString(directory.resolve(name + ".yaml"), "{}");
-        }
-        Files.writeString(directory.resolve("token"), "token");
-        Files.writeString(directory.resolve("curl"), """
-            #!/bin/sh
-            for argument; do case $argument in http:*confirm=*) echo "$argument" >>"$WORK/urls" ;; esac; done
-            printf ' 200'
-            """);
-
-        new Shell(Map.of("WORK", directory.toString(), "CONFIRM_REMOVALS", "db web-2 lost"))
-                .run("chmod +x \"$WORK/curl\" && PATH=\"$WORK:$PATH\" deploy/images/holdfast-declare"
-                        + " http://region \"$WORK/token\" \"$WORK\" http://failover");
-
-        assertThat(Files.readAllLines(directory.resolve("urls")))
-                .hasSize(2)
-                .endsWith("http://failover/api/v1/dr-plans/lost?confirm=lost")
-                .first(InstanceOfAssertFactories.STRING)
-                .startsWith("http://region/api/v1/clusters/web-2?force=true&reason=")
-                .endsWith("&confirm=web-2");
+    void acceptsNumbersAndBooleansAsParameters() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + """
+                --set-json 'postgresClusters.db.postgresql.parameters={"max_connections": 200, "jit": false, \
+                "random_page_cost": 1.1, "autovacuum_freeze_max_age": 400000000}'"""))
+                .containsIgnoringWhitespaces(
+                        "autovacuum_freeze_max_age: 400000000 jit: false max_connections: 200 random_page_cost: 1.1");
     }
 
     @Test

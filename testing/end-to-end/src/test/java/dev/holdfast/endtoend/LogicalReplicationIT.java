@@ -53,10 +53,10 @@ class LogicalReplicationIT {
         ControlApi control = quickstart.control();
         control.patch(DatabaseControl.CLUSTER, """
                 {"type": "POSTGRESQL", "parameters": {"wal_level": "logical", "sync_replication_slots": "on"}}""");
-        // The primary is reloaded after the standbys have restarted.
-        await().until(() -> awaitsRestart(database.primaryNode()));
-        database.awaitHealthy(TIMEOUT);
-        control.awaitSuccess(control.post(DatabaseControl.CLUSTER + "/rolling-restart", "{}"), TIMEOUT);
+        await().atMost(TIMEOUT)
+                .until(() -> control.get(DatabaseControl.CLUSTER + "/parameters")
+                        .findValuesAsString("current")
+                        .equals(List.of("true", "true", "true")));
         database.awaitHealthy(TIMEOUT);
         execute("CREATE TABLE events (id serial PRIMARY KEY); CREATE PUBLICATION events FOR TABLE events");
     }
@@ -175,10 +175,6 @@ class LogicalReplicationIT {
 
     private boolean hasSlot(String node) {
         return holds(node, "SELECT count(*) = 1 FROM pg_replication_slots WHERE slot_name = 'cdc' AND NOT temporary");
-    }
-
-    private boolean awaitsRestart(String node) {
-        return holds(node, "SELECT pending_restart FROM pg_settings WHERE name = 'wal_level'");
     }
 
     private boolean holds(String node, String condition) {

@@ -18,6 +18,7 @@ import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.failover.maintenance.api.OperationCommands;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.declaration.OwnerClaim;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.operation.api.OperationView;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -119,6 +120,9 @@ class DrPlansController {
             @PathVariable DrPlanId id,
             @Parameter(description = "The plan ID. Required to remove or rename a step.") @RequestParam
                     Optional<DrPlanId> confirm,
+            @Parameter(description = OwnerClaim.OWNER_DESCRIPTION) @RequestParam Optional<String> owner,
+            @Parameter(description = OwnerClaim.TAKE_DESCRIPTION) @RequestParam(defaultValue = "false")
+                    boolean takeOwnership,
             @Valid @RequestBody DrPlanSpec body,
             WriteRequest request) {
         return writes.execute(request, Optional.of(body), change -> {
@@ -134,6 +138,7 @@ class DrPlansController {
             DrPlan stored = existing.filter(desired::equals).orElseGet(() -> save(change, desired, existing.isEmpty()));
             // Only a change that is otherwise possible asks for confirmation. A rejection rolls the transaction back.
             existing.ifPresent(before -> requireConfirmation(before, body.steps(), confirm));
+            new OwnerClaim(owner, takeOwnership).record(change, DrPlan.TYPE.kind(), id.value());
             return ResponseEntity.status(existing.isEmpty() ? HttpStatus.CREATED : HttpStatus.OK)
                     .eTag(VersionTag.of(stored.version()))
                     .body(DrPlanView.of(change, stored));

@@ -26,7 +26,7 @@ public record ParametersView(
      * The rollout of the declared parameters to the servers.
      *
      * @param stage its progress
-     * @param detail why it was stopped; otherwise empty
+     * @param detail why it was stopped, or the restart or override that it last waited for; otherwise empty
      */
     public record ParameterRollout(MaintenanceTasks.Rollout.Stage stage, String detail) {}
 

@@ -4,6 +4,8 @@ import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.safety.CandidateSelector;
 import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
@@ -14,6 +16,7 @@ import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
 import dev.holdfast.model.replication.PrimaryRecord;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,17 +24,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Applies the declared parameters to one server at a time. Standbys come first and are restarted if necessary. The
- * primary follows only after a standby runs with the new values, and is never restarted. The rollout stops if a server
- * rejects the parameters.
+ * primary follows only after a standby runs with the new values. If it needs a restart too, {@link #primaryUpdates}
+ * proposes how. The rollout stops if a server rejects the parameters.
  *
  * <p>A standby cannot replay WAL if one of its {@link ServerParameters#HOT_STANDBY_LIMITS} is lower than on the primary. An
  * increase therefore reaches the primary only when it is in effect on every standby, and a decrease reaches the
  * standbys only when it is in effect on the primary.
  */
 public record ParameterRollout(FailoverConditions conditions) {
+
+    private static final String ACTOR = "the parameter rollout";
+
+    /** A switchover that is aborted, for example by a hook, must not interrupt clients again and again. */
+    private static final int MAX_SWITCHOVERS = 3;
+
+    private static final Duration SWITCHOVER_RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private static final String RESTART_ID_PREFIX = "parameters ";
     private static final String REJECTED = " rejected the parameters: ";
@@ -85,12 +97,117 @@ public record ParameterRollout(FailoverConditions conditions) {
         if (restarting.isPresent()) {
             return restarting.get();
         }
-        if (rollout.stage() == Stage.RUNNING && isAppliedEverywhere()) {
+        Set<NodeId> members =
+                conditions.snapshot().members().stream().map(Member::id).collect(Collectors.toSet());
+        if (!rollout.appliedOn().containsAll(members) && isAppliedEverywhere()) {
             events.add(event(EventType.PARAMETERS_ROLLED_OUT, "Applied the declared parameters on all servers"));
             return record.with(record.maintenanceTasks()
-                    .with(new Rollout(rollout.digest(), declaredParameters().keySet(), Stage.DONE, "")));
+                    .with(new Rollout(
+                            rollout.digest(),
+                            declaredParameters().keySet(),
+                            Stage.DONE,
+                            "",
+                            members,
+                            rollout.switchovers())));
+        }
+        Optional<String> obstacle = findObstacle().filter(detail -> !detail.equals(rollout.detail()));
+        if (rollout.stage() == Stage.RUNNING && obstacle.isPresent()) {
+            events.add(event(EventType.PARAMETERS_ROLLOUT_WAITING, obstacle.get()));
+            return record.with(record.maintenanceTasks().with(rollout.withStage(Stage.RUNNING, obstacle.get())));
         }
         return record;
+    }
+
+    /** Returns what the rollout waits for, if that is not the next command to a server. */
+    private Optional<String> findObstacle() {
+        if (awaitsPrimaryRestart()) {
+            return Optional.of(conditions.primary() + " must be restarted" + (needsRestartInPlace() ? " in place" : "")
+                    + " to apply " + pendingOnPrimary());
+        }
+        return Stream.concat(standbys().stream(), Stream.of(conditions.primary()))
+                .filter(this::hasTargetParameters)
+                .flatMap(node -> reportedParameters(node).stream()
+                        .filter(reported -> !reported.overridden().isEmpty())
+                        .map(reported -> node + " overrides " + reported.overridden()))
+                .findFirst();
+    }
+
+    /**
+     * Returns the requests that would put the parameters into effect on the primary, best first. Empty unless every
+     * standby is updated and replicating. The caller decides whether the primary may be interrupted.
+     */
+    public List<OperatorRequest> primaryUpdates() {
+        PrimaryRecord record = conditions.record();
+        String digest = ServerParameters.digest(declaredParameters());
+        Optional<Rollout> running = rollout()
+                .filter(known ->
+                        known.stage() == Stage.RUNNING && known.digest().equals(digest));
+        if (running.isEmpty()
+                || record.phase() != FailoverPhase.STEADY
+                || NodeMaintenancePlanner.isRestarting(record)
+                || !awaitsPrimaryRestart()
+                || !conditions.isFullyRecovered()) {
+            return List.of();
+        }
+        long epoch = record.fencingToken().epoch();
+        NodeId primary = conditions.primary();
+        String reason = "to apply " + pendingOnPrimary();
+        if (needsRestartInPlace()) {
+            String id = restartId(running.get(), reportedParameters(primary));
+            Duration timeout = conditions.policy().timing().recover();
+            return List.of(new OperatorRequest.Restart(epoch, ACTOR, primary, id, timeout, false, reason));
+        }
+        int attempts = running.get().switchovers();
+        if (attempts >= MAX_SWITCHOVERS || (attempts > 0 && !conditions.hasPhaseLasted(SWITCHOVER_RETRY_INTERVAL))) {
+            return List.of();
+        }
+        return new CandidateSelector(conditions)
+                .switchoverCandidates().stream()
+                        .filter(this::canReplacePrimary)
+                        .<OperatorRequest>map(
+                                node -> new OperatorRequest.Switchover(epoch, ACTOR, Optional.of(node), reason))
+                        .toList();
+    }
+
+    /** Counts the accepted request of this decision if it is a switchover from {@link #primaryUpdates}. */
+    public FailoverConditions withSwitchoverCounted() {
+        PrimaryRecord record = conditions.record();
+        boolean isOwn = conditions.snapshot().request().orElse(null) instanceof OperatorRequest.Switchover request
+                && request.operator().equals(ACTOR);
+        return rollout()
+                .filter(_ -> isOwn)
+                .map(known ->
+                        conditions.with(record.with(record.maintenanceTasks().with(known.withAnotherSwitchover()))))
+                .orElse(conditions);
+    }
+
+    private List<String> pendingOnPrimary() {
+        return reportedParameters(conditions.primary())
+                .map(NodeParameters::pendingRestart)
+                .orElse(List.of());
+    }
+
+    /** A standby that is stopped, or has yet to be updated, would make a second interruption necessary. */
+    private boolean awaitsPrimaryRestart() {
+        return isRestartPending(conditions.primary())
+                && hasTargetParameters(conditions.primary())
+                && standbys().stream().allMatch(this::isRunning)
+                && areStandbysUpdated();
+    }
+
+    /** Standbys keep the old value of a limit that is lowered, so the new primary would need a restart too. */
+    private boolean needsRestartInPlace() {
+        return standbys().stream().noneMatch(this::canReplacePrimary)
+                || standbys().stream().anyMatch(node -> !targetParameters(node).equals(declaredParameters()));
+    }
+
+    /** A parameter change must not move the primary away from its clients. */
+    private boolean canReplacePrimary(NodeId standby) {
+        return conditions.isEligible(standby)
+                && conditions
+                        .member(standby)
+                        .map(Member::region)
+                        .equals(conditions.member(conditions.primary()).map(Member::region));
     }
 
     /** Returns the command for the next server. Servers are configured one at a time, and never during a restart. */
@@ -228,7 +345,7 @@ public record ParameterRollout(FailoverConditions conditions) {
                                 node,
                                 MaintenanceTasks.Restart.requested(
                                         restartId(rollout, reportedParameters(node)),
-                                        "the parameter rollout",
+                                        ACTOR,
                                         conditions
                                                 .snapshot()
                                                 .now()

@@ -68,6 +68,7 @@ public enum UpstreamService {
             case "regions",
                     "journal",
                     "processes",
+                    "ownerships",
                     "routing-controls",
                     "safety-rules",
                     "hosts",

@@ -172,24 +172,25 @@ final class ParameterApplier {
         local.parameters().completeChange();
     }
 
-    /** Runs {@code postgres -C}, which parses the parameters like the server but accepts no connections. */
     private void validate(Map<String, String> desired) throws PostgresException, InterruptedException {
-        if (!local.dataDirectory().mayExist()) {
-            return;
+        Optional<String> error = local.dataDirectory().mayExist() ? findParseError(desired) : Optional.empty();
+        if (error.isPresent()) {
+            local.parameters().markRejected(desired, error.get());
+            throw new PostgresException(error.get());
         }
+    }
+
+    /** Runs {@code postgres -C}, which parses the parameters like the server but accepts no connections. */
+    Optional<String> findParseError(Map<String, String> desired) throws PostgresException, InterruptedException {
         List<String> arguments =
                 new ArrayList<>(List.of("-D", local.settings().data().toString(), "-C", "data_directory"));
         arguments.addAll(local.settings().configFileArguments());
         desired.forEach((name, value) -> arguments.addAll(List.of("-c", name + "=" + value)));
-        Optional<String> failure =
-                binaries.runForError("postgres", arguments, local.timeouts().start());
-        if (failure.isPresent()) {
-            String output = failure.get();
-            int fatal = output.indexOf("FATAL:");
-            String reason = (fatal < 0 ? output : output.substring(fatal + "FATAL:".length())).strip();
-            local.parameters().markRejected(desired, reason);
-            throw new PostgresException(reason);
-        }
+        return binaries.runForError("postgres", arguments, local.timeouts().start())
+                .map(output -> {
+                    int fatal = output.indexOf("FATAL:");
+                    return (fatal < 0 ? output : output.substring(fatal + "FATAL:".length())).strip();
+                });
     }
 
     /** Preserves the effective {@code synchronous_standby_names}, because changing it has its own procedure. */

@@ -163,8 +163,12 @@ public final class PostgresEngine {
             }
             swap.swapIn(clock.instant());
         }
-        startNewPrimary(parameters, SyncQuorum.NONE);
-        return ActionResult.of("initialized a new database cluster");
+        // The rollout reports invalid parameters, but it cannot start until the cluster has a primary.
+        Optional<String> error = parameters.isEmpty() ? Optional.empty() : parameterApplier.findParseError(parameters);
+        startNewPrimary(error.isPresent() ? Map.of() : parameters, SyncQuorum.NONE);
+        return ActionResult.of("initialized a new database cluster"
+                + error.map(reason -> " without the declared parameters: " + reason)
+                        .orElse(""));
     }
 
     /** Returns why {@code initdb} last failed, if it failed with these options and the node still has no data. */

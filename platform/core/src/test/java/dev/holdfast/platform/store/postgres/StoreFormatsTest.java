@@ -11,6 +11,8 @@ import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.platform.declaration.AppliedBackups;
+import dev.holdfast.platform.declaration.Ownership;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,12 @@ class StoreFormatsTest {
                         PendingSpareWork.class,
                         "failover_pause.pause",
                         ClusterPrimary.Pause.class));
+    }
+
+    @Test
+    void declarationFormatsAreUnchanged() {
+        StoredFormat.verify(Ownership.TYPE.kind(), Ownership.class);
+        StoredFormat.verify(AppliedBackups.TYPE.kind(), AppliedBackups.class);
     }
 
     @Test
