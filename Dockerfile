@@ -42,7 +42,7 @@ ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "d
 # node-agent with PostgreSQL and pgBackRest. The bundled store and the generation of secrets use this image too.
 FROM ${POSTGRES_IMAGE} AS node-agent
 COPY deploy/images/prepare-base /usr/local/sbin/
-RUN prepare-base pgbackrest
+RUN prepare-base pgbackrest openssl
 COPY --from=jre /opt/java /opt/java
 ENV PATH=/opt/java/openjdk/bin:$PATH \
     HOLDFAST_COMPONENT=node-agent \
@@ -55,7 +55,8 @@ COPY --from=build /layers/node-agent/dependencies/ ./
 COPY --from=build /layers/node-agent/snapshot-dependencies/ /layers/node-agent/application/ ./
 COPY deploy/images/holdfast-java /usr/local/bin/
 RUN holdfast-java --train
-COPY deploy/generate-secrets deploy/images/holdfast-postgres /usr/local/bin/
+COPY deploy/generate-certificate deploy/generate-secrets deploy/images/holdfast-postgres /usr/local/bin/
+COPY node-agent/src/main/resources/dev/holdfast/agent/postgres/access/store-role.sql /usr/local/share/holdfast/
 LABEL org.opencontainers.image.title="Holdfast node-agent"
 USER 10001:10001
 EXPOSE 5432 5433 9401

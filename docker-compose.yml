@@ -34,8 +34,9 @@ x-holdfast: &holdfast
   mem_limit: 1g
   environment:
     HOLDFAST_ACCESS_SERVICETOKENFILE: /etc/holdfast/secrets/service-token
-    HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
-    HOLDFAST_STORE_PASSWORD: $${store-password}
+    HOLDFAST_STORE_URL: &store-url "jdbc:postgresql://store:5432/holdfast?user=holdfast_store&sslmode=verify-full\
+      &sslfactory=dev.holdfast.platform.tls.PemSocketFactory&sslrootcert=/etc/holdfast/secrets/control/ca.crt\
+      &sslcert=/etc/holdfast/secrets/control/tls.crt&sslkey=/etc/holdfast/secrets/control/tls.key"
     HOLDFAST_STORE_ENCRYPTIONKEYS: $${store-encryption-keys}
   volumes:
     - &settings ./deploy/compose/application.yaml:/opt/holdfast/config/application.yaml:ro,z
@@ -55,6 +56,9 @@ x-database: &database
     test: curl -fsS http://127.0.0.1:9401/readiness
   depends_on:
     secrets: {condition: service_completed_successfully}
+
+x-superuser-access: &superuser-access
+  HOLDFAST_AGENT_POSTGRES_SUPERUSERACCESS: ${HOLDFAST_SUPERUSER_ACCESS:-false}
 
 x-web: &web
   <<: *container
@@ -89,6 +93,9 @@ services:
         install -C -m 600 -- *-sha256 gateway-token ../gateway-secrets
         install -C -m 600 -- *-sha256 postgres-password ../database-secrets
         install -C -m 644 -- metrics-token ../prometheus-secrets
+        generate-certificate ../authority control control
+        generate-certificate ../authority store store store
+        generate-certificate ../authority ../database-secrets db db-1 db-2 db-3 gateway localhost 127.0.0.1
     restart: "no"
     network_mode: none
     volumes:
@@ -96,10 +103,11 @@ services:
       - gateway-secrets:/etc/holdfast/gateway-secrets
       - database-secrets:/etc/holdfast/database-secrets
       - prometheus-secrets:/etc/holdfast/prometheus-secrets
+      - authority:/etc/holdfast/authority
 
   store:
     <<: *database
-    command: store /etc/holdfast/secrets/store-password
+    command: store /etc/holdfast/secrets/store-password /etc/holdfast/secrets/store control
     volumes: [*secrets, "store:/var/lib/holdfast"]
     networks: [store]
     healthcheck:
@@ -122,8 +130,7 @@ services:
     image: holdfast/health-service:dev
     # health-service needs no service token.
     environment:
-      HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
-      HOLDFAST_STORE_PASSWORD: $${store-password}
+      HOLDFAST_STORE_URL: *store-url
       HOLDFAST_STORE_ENCRYPTIONKEYS: $${store-encryption-keys}
       # Adds the profile's Alertmanager as a receiver. The option --profile does not set this variable.
       SPRING_PROFILES_ACTIVE: ${COMPOSE_PROFILES:+monitoring}
@@ -209,7 +216,7 @@ services:
 
   db-1:
     <<: *database
-    environment: {HOLDFAST_AGENT_NODE: db-1}
+    environment: {<<: *superuser-access, HOLDFAST_AGENT_NODE: db-1}
     volumes:
       - *settings
       - database-secrets:/etc/holdfast/secrets:ro
@@ -218,7 +225,7 @@ services:
 
   db-2:
     <<: *database
-    environment: {HOLDFAST_AGENT_NODE: db-2}
+    environment: {<<: *superuser-access, HOLDFAST_AGENT_NODE: db-2}
     volumes:
       - *settings
       - database-secrets:/etc/holdfast/secrets:ro
@@ -227,7 +234,7 @@ services:
 
   db-3:
     <<: *database
-    environment: {HOLDFAST_AGENT_NODE: db-3}
+    environment: {<<: *superuser-access, HOLDFAST_AGENT_NODE: db-3}
     volumes:
       - *settings
       - database-secrets:/etc/holdfast/secrets:ro
@@ -291,6 +298,7 @@ volumes:
   gateway-secrets:
   database-secrets:
   prometheus-secrets:
+  authority:
   store:
   gateway:
   db-1:

@@ -24,14 +24,23 @@ holdfast:
   health:
     observer:
       id: health-1
+    monitor-role:
+      ssl-cert: /etc/holdfast/secrets/control/tls.crt
+      ssl-key: /etc/holdfast/secrets/control/tls.key
+      ssl-root-cert: /etc/holdfast/secrets/control/ca.crt
   agent:
     cluster: db
     backup:
       preview-port: 5433
     postgres:
-      password: ${postgres-password}
+      password-file: /etc/holdfast/secrets/postgres-password
+      ssl-mode: verify-full
+      ssl-cert: /etc/holdfast/secrets/tls.crt
+      ssl-key: /etc/holdfast/secrets/tls.key
+      ssl-root-cert: /etc/holdfast/secrets/ca.crt
+      common-names: {nodes: [db], monitor: [control]}
       hba:
-        - host all all samenet scram-sha-256
+        - hostssl all all samenet scram-sha-256
 ---
 spring:
   config:

@@ -31,7 +31,7 @@ secretFiles:
   # For the gateways, with the keys that routes use.
   gateway: ""
 
-# TLS between the services, to the agents, and on the control Service. See docs/guides/tls.md.
+# TLS between the services, to the agents, on the control Service and in PostgreSQL. See docs/guides/tls.md.
 tls:
   enabled: true
   # Whether control services and agents require a client certificate in addition to a token.
@@ -50,6 +50,8 @@ tls:
   issuerAuthorities: ""
   # More host names and IP addresses under which clients reach the control Service.
   controlHosts: []
+  # The same for the Service of the PostgreSQL listeners, for clients that use sslmode=verify-full.
+  postgresHosts: []
 
 # Regions by ID, each as the body of PUT /api/v1/regions/{id}. Set `default: null` to omit this one.
 regions:
@@ -99,6 +101,7 @@ postgresDefaults:
   # A complete image reference. Defaults to the node-agent image; set it to pin a PostgreSQL major version.
   image: ""
   # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.
+  # To rotate the password, change it in the Secret. That needs tls.enabled.
   existingSecret: ""
   # Fields of the cluster's declaration: listeners, failover, parameters, roles, databases, initdb, backup, bootstrap
   # and poolers.
@@ -127,10 +130,13 @@ postgresDefaults:
   check: {}
   # Overrides by pod ordinal, each with any of zone, priority, nofailover and weight.
   nodes: []
-  # pg_hba.conf records for clients. PostgreSQL sees the address of a gateway pod. They do not restrict the superuser
-  # holdfast, which can log in with its password wherever a listener is reachable.
+  # pg_hba.conf records for clients. PostgreSQL sees the address of a gateway pod.
   hba:
     - host all all all scram-sha-256
+  # Whether clients that do not use TLS are rejected before `hba` applies. Has no effect without tls.enabled.
+  requireTls: true
+  # Whether the superuser holdfast can log in through the listeners. Without tls.enabled, it always can.
+  superuserAccess: false
   # How long a terminating primary waits for its switchover.
   switchoverTimeoutSeconds: 60
   # Allow for a second copy of the data: a clone keeps the previous data directory for a day. A restore or a backup

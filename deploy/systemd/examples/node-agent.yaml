@@ -23,5 +23,12 @@ holdfast:
       configuration-directory: /etc/postgresql/15/main
       port: 5432
       password: ${postgres-password}
+      # systemd copies credentials when the unit starts, so restart the agent after you replace one.
+      ssl-mode: verify-full
+      ssl-cert: ${CREDENTIALS_DIRECTORY}/tls.crt
+      ssl-key: ${CREDENTIALS_DIRECTORY}/tls.key
+      ssl-root-cert: ${CREDENTIALS_DIRECTORY}/ca.crt
+      common-names: {nodes: [db]}
+      superuser-access: false
       # Must include all database hosts. Use CIDR ranges if they are in different subnets.
       replication-networks: [samenet]

@@ -4,7 +4,8 @@ spring:
   config:
     import: configtree:${CREDENTIALS_DIRECTORY}/
   datasource:
-    url: jdbc:postgresql://store:5432/holdfast
+    # Channel binding authenticates the server with the password, so a self-signed certificate is sufficient.
+    url: jdbc:postgresql://store:5432/holdfast?sslmode=require&channelBinding=require
     password: ${store-password}
 holdfast:
   store:

@@ -1,6 +1,6 @@
 {{- /* One Secret for each component's certificate, with the keys tls.crt, tls.key and ca.crt. */}}
 
-{{- /* The host names and IP addresses of each certificate. `client` is for the Job, the test and Prometheus. */}}
+{{- /* The host names and IP addresses of each certificate. `client` is for the Job and Prometheus. */}}
 {{- define "holdfast.certificateHosts" -}}
 {{- $fullname := include "holdfast.fullname" . }}
 {{- $domain := print "." .Release.Namespace ".svc" }}
@@ -19,7 +19,16 @@
   {{- range until (int $cluster.replicas) }}
     {{- $nodes = append $nodes (printf "%s-%s-%d%s" $fullname $component . $domain) }}
   {{- end }}
+  {{- if ne $component "store-ha" }}
+    {{- /* The gateway relays TLS, so clients verify the node's certificate against the name of the listeners' Service. */}}
+    {{- $listeners := print $fullname "-postgres" }}
+    {{- $names := list $listeners (print $listeners "." $.Release.Namespace) (print $listeners $domain) (print $listeners $domain ".cluster.local") }}
+    {{- $nodes = concat $nodes $names ($.Values.tls.postgresHosts | default list) }}
+  {{- end }}
   {{- $_ := set $hosts $component $nodes }}
+{{- end }}
+{{- if not (or .Values.store.highlyAvailable .Values.store.external.url) }}
+  {{- $_ := set $hosts "store" (list (print $fullname "-store")) }}
 {{- end }}
 {{- range $component, $names := $hosts }}
   {{- $_ := set $hosts $component (append $names (include "holdfast.metricsHost" $)) }}

@@ -2,6 +2,10 @@
 
 {{- define "holdfast.postgres.config" -}}
 holdfast:
+  {{- if .root.Values.tls.enabled }}
+  tls:
+    node-control-common-names: {{ include "holdfast.commonNames" (list .root "failover") }}
+  {{- end }}
   agent:
     cluster: {{ quote .values.id }}
     node: {{ .values.nodePrefix }}-${POD_INDEX}
@@ -15,8 +19,11 @@ holdfast:
     postgres:
       {{- /* Pods on different Kubernetes nodes are in different subnets, so the default, samenet, does not match. */}}
       replication-networks: [all]
+      {{- include "holdfast.postgres.access" . | nindent 6 }}
       {{- if eq .component "store-ha" }}
       parameters: {max_connections: "300"}
+      {{- else if and .root.Values.tls.enabled .values.requireTls }}
+      hba: [hostnossl all all all reject]
       {{- end }}
 {{- end }}
 
@@ -37,10 +44,10 @@ container:
   env:
     - name: POD_INDEX
       valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
-    {{- include "holdfast.secretEnv" (list "HOLDFAST_AGENT_POSTGRES_PASSWORD" .values.secret .values.passwordKey) | nindent 4 }}
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: shared-memory, mountPath: /dev/shm}
+    - {name: superuser, mountPath: /etc/holdfast/postgres, readOnly: true}
     - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
     {{- if .values.backupClaim }}
     - {name: backups, mountPath: {{ dig "backup" "repository" "directory" "" .values.postgresql | quote }}}
@@ -51,6 +58,7 @@ container:
 volumes:
   {{- /* Parallel queries need more than the 64 MiB that a container gets by default. */}}
   - {name: shared-memory, emptyDir: {medium: Memory}}
+  - {name: superuser, secret: {secretName: {{ quote .values.secret }}, items: [{key: {{ .values.passwordKey }}, path: password}]}}
   {{- include "holdfast.tokenVolume" . | nindent 2 }}
   {{- with .values.backupClaim }}
   - {name: backups, persistentVolumeClaim: {claimName: {{ quote . }}}}

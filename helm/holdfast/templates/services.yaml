@@ -20,6 +20,10 @@ holdfast:
       id: ${POD_NAME}
       location: ${NODE_NAME}
       declared: {{ .values.replicas }}
+    {{- if $values.tls.enabled }}
+    monitor-role:
+      {{- include "holdfast.certificateFiles" . | nindent 6 }}
+    {{- end }}
   alerts:
     installation: {{ include "holdfast.installation" .root | quote }}
     external-url: {{ include "holdfast.externalUrl" .root | quote }}
@@ -50,6 +54,10 @@ holdfast:
     shutdown-delay: {{ int .values.shutdownDelaySeconds }}s
     access-log:
       enabled: {{ .values.accessLog.enabled }}
+  {{- end }}
+  {{- if and (eq .component "failover") $values.tls.enabled }}
+  tls:
+    agent-common-names: [{{ print $fullname "-tls-pg-{cluster}" | quote }}]
   {{- end }}
   {{- if and (eq .component "failover") $values.kubernetes.publication }}
   failover:
@@ -164,11 +172,13 @@ container:
     {{- else }}
     - name: HOLDFAST_STORE_URL
       {{- if $values.store.highlyAvailable }}
-      value: jdbc:postgresql://{{ range until 3 }}{{ if . }},{{ end }}{{ include "holdfast.storeHost" (list $.root .) }}:5432{{ end }}/postgres
+      value: jdbc:postgresql://{{ range until 3 }}{{ if . }},{{ end }}{{ include "holdfast.storeHost" (list $.root .) }}:5432{{ end }}/postgres{{ include "holdfast.storeUrlQuery" .root }}
       {{- else }}
-      value: jdbc:postgresql://{{ include "holdfast.fullname" .root }}-store:5432/holdfast
+      value: jdbc:postgresql://{{ include "holdfast.fullname" .root }}-store:5432/holdfast{{ include "holdfast.storeUrlQuery" .root }}
       {{- end }}
+    {{- if not $values.tls.enabled }}
     {{- include "holdfast.secretEnv" (list "HOLDFAST_STORE_PASSWORD" $auth "store-password") | nindent 4 }}
+    {{- end }}
     {{- end }}
     {{- if ne .component "gateway" }}
     {{- /* An existing Secret may predate this key. A service that lacks a required key cannot use the store. */}}

@@ -3,7 +3,12 @@ spec:
   terminationGracePeriodSeconds: 60
 container:
   name: postgres
-  args: [store, /etc/holdfast/secrets/store-password]
+  {{- $args := list "store" "/etc/holdfast/secrets/store-password" }}
+  {{- if .root.Values.tls.enabled }}
+    {{- $clients := include "holdfast.commonNames" (list .root "region" "health" "failover") | fromJsonArray }}
+    {{- $args = concat $args (list "/etc/holdfast/tls") $clients }}
+  {{- end }}
+  args: {{ toJson $args }}
   ports:
     - {name: postgres, containerPort: 5432}
   {{- /* No liveness probe: restarting a server during crash recovery only makes the recovery start over. */}}
@@ -31,7 +36,7 @@ kind: ConfigMap
 metadata:
   {{- include "holdfast.metadata" (dict "root" . "component" "store-record") | nindent 2 }}
 {{- else if not .Values.store.external.url }}
-{{- $store := dict "root" . "component" "store" "values" .Values.store "image" "node-agent" "template" "holdfast.store.pod" }}
+{{- $store := dict "root" . "component" "store" "values" .Values.store "certificate" "store" "image" "node-agent" "template" "holdfast.store.pod" }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

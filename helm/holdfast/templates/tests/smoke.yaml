@@ -17,6 +17,11 @@ container:
           -H "Authorization: Bearer $(</secrets/read-token)" "{{ include "holdfast.controlUrl" .root }}/api/v1/$1"
         echo "ok: GET /api/v1/$1"
       }
+      {{- if .root.Values.tls.enabled }}
+      install -m 600 /etc/holdfast/tls/tls.key /tmp/tls.key
+      export PGUSER=holdfast_monitor PGSSLMODE=verify-full PGSSLKEY=/tmp/tls.key
+      export PGSSLCERT=/etc/holdfast/tls/tls.crt PGSSLROOTCERT=/etc/holdfast/tls/ca.crt
+      {{- end }}
       get regions
       get observers
       get operations
@@ -29,7 +34,10 @@ container:
       {{- range $id, $cluster := $clusters }}
       get clusters/{{ $id }}/primary
       # The commit writes WAL and waits for the synchronous standbys, but leaves no object behind.
-      PGPASSWORD=$(</secrets/pg-{{ $id }}) psql -qX -h {{ include "holdfast.fullname" $.root }}-postgres \
+      {{- if not $.root.Values.tls.enabled }}
+      export PGPASSWORD=$(</secrets/pg-{{ $id }})
+      {{- end }}
+      psql -qX -h {{ include "holdfast.fullname" $.root }}-postgres \
         -p {{ ($cluster.postgresql.listeners).readWrite }} -c 'CREATE TEMPORARY TABLE helm_test () ON COMMIT DROP'
       echo "ok: committed to {{ $id }} through the gateway"
       {{- end }}
@@ -45,14 +53,15 @@ volumes:
         - secret:
             name: {{ include "holdfast.authSecret" .root | quote }}
             items: [{key: read-token, path: read-token}]
-        {{- range $id, $cluster := $clusters }}
+        {{- range $id, $cluster := .root.Values.tls.enabled | ternary dict $clusters }}
         - secret:
             name: {{ quote $cluster.secret }}
             items: [{key: postgres-password, path: pg-{{ $id }}}]
         {{- end }}
 {{- end }}
 
-{{- $test := dict "root" . "component" "test" "values" dict "certificate" "client" "image" "node-agent" "template" "holdfast.test.pod" }}
+{{- /* The observers' certificate lets the test log in as holdfast_monitor. */}}
+{{- $test := dict "root" . "component" "test" "values" dict "certificate" "health" "image" "node-agent" "template" "holdfast.test.pod" }}
 {{- $pod := include "holdfast.pod" $test | fromYaml }}
 {{- $_ := merge $pod.metadata (include "holdfast.metadata" $test | fromYaml) }}
 {{- $_ := set $pod.metadata.annotations "helm.sh/hook" "test" }}

@@ -13,5 +13,7 @@ clusters:
     check: {type: HTTP, path: /health}
 postgresClusters:
   db:
+    # The test's writers use the superuser.
+    superuserAccess: true
     postgresql:
       listeners: {readWrite: 5432, readOnly: 5433}

@@ -1,5 +1,6 @@
 package dev.holdfast.health.observer;
 
+import dev.holdfast.health.probe.MonitorRoleSettings;
 import dev.holdfast.health.probe.NettyProber;
 import dev.holdfast.health.probe.Prober;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -23,7 +24,7 @@ import reactor.netty.resources.LoopResources;
 
 /** Wires the observer to the system clock, threads and sockets. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({ObserverSettings.class, IsolationProperties.class})
+@EnableConfigurationProperties({ObserverSettings.class, IsolationProperties.class, MonitorRoleSettings.class})
 class ObserverConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(ObserverConfiguration.class);
@@ -63,14 +64,19 @@ class ObserverConfiguration {
 
     @Bean
     NettyProber prober(
-            LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker, ClientBundles bundles) {
+            LoopResources probeLoops,
+            Scheduler checkLoop,
+            HeartbeatTracker heartbeatTracker,
+            ClientBundles bundles,
+            MonitorRoleSettings monitorRole) {
         return new NettyProber(
                 probeLoops,
                 checkLoop,
                 System::nanoTime,
                 Clock.systemUTC(),
                 heartbeatTracker::latestNodeHeartbeats,
-                bundles);
+                bundles,
+                monitorRole);
     }
 
     @Bean

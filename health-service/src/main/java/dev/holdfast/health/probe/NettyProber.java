@@ -55,7 +55,8 @@ public final class NettyProber implements Prober {
             LongSupplier nanoClock,
             InstantSource clock,
             Supplier<Map<NodeId, Heartbeat>> heartbeats,
-            ClientBundles bundles) {
+            ClientBundles bundles,
+            MonitorRoleSettings monitorRole) {
         this.nanoClock = nanoClock;
         this.clock = clock;
         this.timers = timers;
@@ -70,7 +71,7 @@ public final class NettyProber implements Prober {
         SocketConnector connector = new SocketConnector(loops, bundles);
         this.http = new HttpProbe(connector, IdleConnections.withSystemLimit());
         this.tcp = new TcpProbe(connector);
-        this.postgres = new SqlProbe(new PostgresProbe(connector), timers);
+        this.postgres = new SqlProbe(new PostgresProbe(connector), timers, monitorRole);
         this.grpc = new GrpcProbe(requests, bundles);
         this.redis = new RedisProbe(connector);
         this.dns = new DnsProbe(loops);

@@ -56,11 +56,13 @@ final class SqlProbe implements ProtocolProbe {
 
     private final ProtocolProbe connectionProbe;
     private final Scheduler timers;
+    private final MonitorRoleSettings monitorRole;
     private final Map<NodeId, Session> sessions = new ConcurrentHashMap<>();
 
-    SqlProbe(ProtocolProbe connectionProbe, Scheduler timers) {
+    SqlProbe(ProtocolProbe connectionProbe, Scheduler timers, MonitorRoleSettings monitorRole) {
         this.connectionProbe = connectionProbe;
         this.timers = timers;
+        this.monitorRole = monitorRole;
     }
 
     /** A cached session. {@code expiry} closes it unless it is reused first. */
@@ -174,7 +176,7 @@ final class SqlProbe implements ProtocolProbe {
         }
     }
 
-    private static Connection connect(CheckTarget target, PostgresCheck check) throws SQLException {
+    private Connection connect(CheckTarget target, PostgresCheck check) throws SQLException {
         HealthCheck declared = target.check();
         Properties login = new Properties();
         login.setProperty("user", check.user());
@@ -189,6 +191,7 @@ final class SqlProbe implements ProtocolProbe {
             // Use the same trust store as the other checks.
             login.setProperty("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
         }
+        login.putAll(monitorRole.driverProperties(check.user(), declared.verifiesTls()));
         // These timeouts are in whole seconds. The check's own timeout fires first.
         String timeoutSeconds = Long.toString(declared.timeout().toSeconds() + 1);
         login.setProperty("connectTimeout", timeoutSeconds);

@@ -59,7 +59,13 @@ class NettyProberIT {
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
     private final NettyProber prober = new NettyProber(
-            LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
+            LOOPS,
+            Schedulers.parallel(),
+            System::nanoTime,
+            Clock.systemUTC(),
+            Map::of,
+            ClientBundles.NONE,
+            MonitorRoleSettings.NONE);
 
     @TempDir
     private Path directory;

@@ -16,14 +16,17 @@ import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresServer;
 import dev.holdfast.platform.tls.ClientBundles;
+import dev.holdfast.testing.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -56,13 +59,7 @@ class PostgresProbeIT {
         TIMERS.setRemoveOnCancelPolicy(true);
     }
 
-    private final NettyProber prober = new NettyProber(
-            LOOPS,
-            Schedulers.fromExecutorService(TIMERS),
-            System::nanoTime,
-            Clock.systemUTC(),
-            Map::of,
-            ClientBundles.NONE);
+    private NettyProber prober = newProber(MonitorRoleSettings.NONE);
 
     @AfterAll
     static void disposeLoops() {
@@ -156,6 +153,45 @@ class PostgresProbeIT {
                         .startsWith("SUCCESS");
             }
         }
+    }
+
+    @Test
+    void logsInAsTheMonitorRoleWithItsCertificate(@TempDir Path directory) throws Exception {
+        TestCertificate identity = TestCertificate.generate("holdfast_monitor", "ip:127.0.0.1");
+        Path data = directory.resolve("pg");
+        try (PostgresServer server = PostgresServer.create(data)) {
+            String certificate = Files.writeString(data.resolve("server.crt"), identity.certificate())
+                    .toString();
+            Path key = Files.writeString(data.resolve("server.key"), identity.privateKey());
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+            Files.writeString(data.resolve("pg_hba.conf"), "host all postgres all trust\nhostssl all all all cert\n");
+            server.configure("ssl = on\nssl_ca_file = 'server.crt'");
+            server.start();
+            try (Connection connection = DriverManager.getConnection(
+                            server.database("postgres").url(), "postgres", "");
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE ROLE holdfast_monitor LOGIN");
+            }
+            String user = "'user': 'holdfast_monitor'";
+            assertThat(sql(server, user, LONG_TIMEOUT)).contains("requires a valid client certificate");
+
+            prober = newProber(new MonitorRoleSettings(certificate, key.toString(), certificate));
+
+            // The failing query closes the session, whose idle timer another test would count.
+            assertThat(sql(server, user + ", 'query': 'SELECT 1 / 0'", LONG_TIMEOUT))
+                    .contains("division by zero");
+        }
+    }
+
+    private static NettyProber newProber(MonitorRoleSettings monitorRole) {
+        return new NettyProber(
+                LOOPS,
+                Schedulers.fromExecutorService(TIMERS),
+                System::nanoTime,
+                Clock.systemUTC(),
+                Map::of,
+                ClientBundles.NONE,
+                monitorRole);
     }
 
     private String sql(PostgresServer server, String fields, Duration timeout) {

@@ -61,7 +61,13 @@ class ProtocolProbesIT {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final NettyProber prober = new NettyProber(
-            LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
+            LOOPS,
+            Schedulers.parallel(),
+            System::nanoTime,
+            Clock.systemUTC(),
+            Map::of,
+            ClientBundles.NONE,
+            MonitorRoleSettings.NONE);
 
     private final List<AutoCloseable> opened = new ArrayList<>();
 

@@ -152,7 +152,8 @@ class TlsClientsIT {
                 System::nanoTime,
                 Clock.systemUTC(),
                 Map::of,
-                new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)));
+                new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)),
+                MonitorRoleSettings.NONE);
         HealthCheck check =
                 HoldfastJson.yamlMapper().readValue("{type: HTTPS, tlsVerify: false, timeout: 20s}", HealthCheck.class);
         Function<Optional<String>, ProbeResult> probe = name -> prober.probeOnNewConnection(new CheckTarget(

@@ -53,6 +53,7 @@ final class PreviewAccess {
         this.configuration = settings.configuration().orElse(data);
         this.declared = new HashMap<>(settings.parameters());
         this.declared.putAll(clusterParameters);
+        this.declared.putAll(settings.credentials().tlsParameters());
     }
 
     /** Returns the server parameters, and writes any file that they refer to into the server's directory. */
@@ -84,7 +85,7 @@ final class PreviewAccess {
         String desired = HbaBlock.applyTo(
                 content,
                 settings.credentials().username(),
-                settings.credentials().tls().isRequired(),
+                settings.credentials(),
                 settings.network().replicationNetworks(),
                 settings.network().hba(),
                 false);

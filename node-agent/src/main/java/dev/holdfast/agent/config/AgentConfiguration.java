@@ -8,12 +8,16 @@ import dev.holdfast.agent.disk.StateDirectory;
 import dev.holdfast.agent.isolation.ControlPlaneContact;
 import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.lease.PrimaryLease;
+import dev.holdfast.agent.postgres.CertificateSettings;
+import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.access.CertificateFiles;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.postgres.process.ActivityTracker;
 import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.agent.supervision.AccessReconciler;
 import dev.holdfast.agent.supervision.ControlLoop;
 import dev.holdfast.agent.supervision.DriftMonitor;
 import dev.holdfast.agent.supervision.Housekeeping;
@@ -31,6 +35,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -82,6 +87,9 @@ class AgentConfiguration {
     private static final Duration REPLACED_DATA_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration STORAGE_CHECK_INTERVAL = Duration.ofMillis(900);
+
+    /** Standbys of a new cluster wait this long for their role. */
+    private static final Duration ACCESS_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration CONTROL_API_TIMEOUT = Duration.ofSeconds(5);
 
@@ -143,12 +151,38 @@ class AgentConfiguration {
             InstantSource clock,
             ChangeNotifier changeNotifier)
             throws PostgresException {
-        return PostgresEngine.of(settings.engineSettings(), new Poller(nanoClock, sleeper), clock, changeNotifier);
+        EngineSettings engineSettings = settings.engineSettings();
+        PostgresEngine engine =
+                PostgresEngine.of(engineSettings, new Poller(nanoClock, sleeper), clock, changeNotifier);
+        Optional<CertificateSettings> certificates =
+                engineSettings.credentials().certificates();
+        if (certificates.isPresent()) {
+            // Before any command can start the server. With earlier copies, invalid files are only a problem.
+            CertificateFiles files = new CertificateFiles(certificates.get(), engine.binaries(), clock);
+            if (files.hasCopies()) {
+                engine.problems().run(AccessReconciler.INSTALL, files::update);
+            } else {
+                files.update();
+            }
+        }
+        return engine;
+    }
+
+    @Bean(initMethod = "start")
+    ControlLoop accessLoop(
+            PostgresEngine engine, CommandExecutor executor, InstantSource clock, ProblemRegistry problems) {
+        return engine.localServer()
+                .settings()
+                .credentials()
+                .certificates()
+                .map(settings -> new AccessReconciler(engine, executor, settings, clock))
+                .map(reconciler -> new ControlLoop("access", ACCESS_INTERVAL, reconciler::reconcile, problems))
+                .orElseGet(() -> new ControlLoop("access", Duration.ofDays(1), () -> {}, problems));
     }
 
     @Bean
     PrimaryLease primaryLease(AgentSettings settings, @SuppressWarnings("UnusedVariable") AgentRecordFile recordFile)
-            throws IOException {
+            throws IOException, PostgresException {
         return new PrimaryLease(
                 new BootClock(),
                 settings.stateDirectory().toAbsolutePath(),

@@ -1,7 +1,11 @@
 package dev.holdfast.agent.config;
 
+import dev.holdfast.agent.postgres.CertificateSettings;
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.InternalRole;
+import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.ReplicationTls;
+import dev.holdfast.agent.postgres.SuperuserPassword;
 import dev.holdfast.agent.supervision.SupervisorTimings;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -95,6 +99,11 @@ public record AgentSettings(
     private static final String HBA_RULE =
             "must be one pg_hba.conf record, such as \"host all all 10.0.0.0/8 scram-sha-256\"";
 
+    /** In {@code pg_ident.conf}, a leading slash starts a regular expression. */
+    private static final String COMMON_NAME = "[^/\"\\r\\n][^\"\\r\\n]*";
+
+    private static final String COMMON_NAME_RULE = "must be a common name without quotation marks or a leading slash";
+
     public AgentSettings {
         if (confirmationTimeout.compareTo(isolationTimeout) > 0) {
             throw new IllegalArgumentException("holdfast.agent.confirmation-timeout (" + confirmationTimeout
@@ -127,11 +136,19 @@ public record AgentSettings(
      * @param hba {@code pg_hba.conf} records for clients, which precede those that the file already has. A change takes
      *     effect when the agent next starts PostgreSQL or changes its role
      * @param username a superuser, the same on all nodes; must already exist in an adopted cluster
-     * @param password the password of the superuser
+     * @param password the password of the superuser; required unless {@code password-file} is set
+     * @param passwordFile path of a file whose first line is that password. If nodes log in with certificates, the
+     *     primary applies a change of the file within seconds; otherwise it is read only at startup
+     * @param superuserAccess whether the superuser may log in from {@code replication-networks}, which can include the
+     *     gateways. {@code false} leaves it only the loopback address, and requires that nodes log in with certificates
      * @param sslMode the libpq SSL mode of connections to other nodes: {@code disable}, {@code prefer},
      *     {@code require}, {@code verify-ca} or {@code verify-full}. The last three also write {@code hostssl} records
      * @param sslRootCert path of the CA certificates for {@code verify-ca} and {@code verify-full}, readable by the
-     *     agent and by PostgreSQL
+     *     agent and by PostgreSQL. With {@code ssl-cert}, they also verify client certificates
+     * @param sslCert path of the node's PEM certificate, for server and client authentication. The agent enables TLS
+     *     with it, reloads it when it changes, and creates the {@code holdfast_*} roles. With {@code verify-ca} or
+     *     {@code verify-full}, nodes log in with certificates instead of the password
+     * @param sslKey path of the unencrypted PEM private key of {@code ssl-cert}
      * @param parameters additional PostgreSQL parameters that the agent writes to the configuration
      * @param archiveCommand {@code archive_command} of the current primary; empty leaves archiving to the user
      * @param restoreCommand {@code restore_command} for standbys and rewinds, and for finding archive gaps after a
@@ -154,7 +171,9 @@ public record AgentSettings(
             @DefaultValue("samenet") @NotEmpty List<@NotBlank String> replicationNetworks,
             @DefaultValue List<@Pattern(regexp = HBA_RECORD, message = HBA_RULE) String> hba,
             @DefaultValue("holdfast") @NotBlank String username,
-            @NotBlank String password,
+            Optional<String> password,
+            Optional<@Size(min = 1) String> passwordFile,
+            @DefaultValue("true") boolean superuserAccess,
 
             @DefaultValue("prefer")
             @NotNull
@@ -164,6 +183,9 @@ public record AgentSettings(
             String sslMode,
 
             Optional<@Size(min = 1) String> sslRootCert,
+            Optional<@Size(min = 1) String> sslCert,
+            Optional<@Size(min = 1) String> sslKey,
+            @DefaultValue @NotNull @Valid CommonNames commonNames,
             @DefaultValue Map<String, String> parameters,
             Optional<@Size(min = 1) String> archiveCommand,
             Optional<@Size(min = 1) String> restoreCommand,
@@ -186,6 +208,51 @@ public record AgentSettings(
             @DefaultValue("30s") @NotNull @DurationMin(seconds = 1) @DurationMax(hours = 1)
             Duration promoteTimeout) {
 
+        public Postgres {
+            if (password.filter(text -> !text.isBlank()).isPresent() == passwordFile.isPresent()) {
+                throw new IllegalArgumentException(
+                        "exactly one of holdfast.agent.postgres.password and password-file must be set");
+            }
+            if (sslCert.isPresent() != sslKey.isPresent()
+                    || (sslCert.isPresent()
+                            && (sslRootCert.isEmpty() || commonNames.nodes().isEmpty()))) {
+                throw new IllegalArgumentException("holdfast.agent.postgres.ssl-cert and ssl-key must be set together,"
+                        + " and require ssl-root-cert and common-names.nodes");
+            }
+            if (!superuserAccess && (sslCert.isEmpty() || !sslMode.startsWith("verify-"))) {
+                throw new IllegalArgumentException("holdfast.agent.postgres.superuser-access must be true while nodes"
+                        + " log in with the password; set ssl-cert, and ssl-mode to verify-full (got " + sslMode + ")");
+            }
+        }
+
+        private EngineSettings.Credentials credentials(Path data) throws PostgresException {
+            Optional<Path> authorities = sslRootCert.map(Path::of).map(Path::toAbsolutePath);
+            Optional<CertificateSettings> certificates = sslCert.map(certificate -> new CertificateSettings(
+                    Path.of(certificate).toAbsolutePath(),
+                    Path.of(sslKey.orElseThrow()).toAbsolutePath(),
+                    authorities.orElseThrow(),
+                    data.resolveSibling(data.getFileName() + ".tls"),
+                    Map.of(
+                            InternalRole.AGENT, commonNames.nodes(),
+                            InternalRole.REPLICATION, commonNames.nodes(),
+                            InternalRole.MONITOR, commonNames.monitor(),
+                            InternalRole.STORE, commonNames.store())));
+            Optional<Path> trusted =
+                    certificates.map(CertificateSettings::authoritiesCopy).or(() -> authorities);
+            ReplicationTls tls = certificates
+                    .filter(_ -> sslMode.startsWith("verify-"))
+                    .map(settings -> settings.clientTls(sslMode))
+                    .orElseGet(() -> new ReplicationTls(sslMode, trusted.map(Path::toString)));
+            return new EngineSettings.Credentials(
+                    username,
+                    passwordFile.isPresent()
+                            ? SuperuserPassword.fromFile(Path.of(passwordFile.get()))
+                            : SuperuserPassword.of(password.orElseThrow()),
+                    tls,
+                    certificates,
+                    superuserAccess);
+        }
+
         private Map<String, String> allParameters() {
             Map<String, String> all = new HashMap<>(parameters);
             archiveCommand.ifPresent(command -> {
@@ -202,20 +269,32 @@ public record AgentSettings(
         }
     }
 
-    EngineSettings engineSettings() {
-        Optional<String> rootCertificate = postgres.sslRootCert()
-                .map(path -> Path.of(path).toAbsolutePath().toString());
-        ReplicationTls tls = new ReplicationTls(postgres.sslMode(), rootCertificate);
+    /**
+     * The common names of the client certificates that may log in as Holdfast's roles. Used with {@code ssl-cert}.
+     *
+     * @param nodes the common names of the cluster's nodes, including this one, for {@code holdfast_replication} and
+     *     the superuser {@code holdfast_agent}
+     * @param monitor the common names of the observers, for {@code holdfast_monitor}; empty creates no such role
+     * @param store the common names of the control services, for {@code holdfast_store}. Set it only in the store's
+     *     cluster, because that role gets the tables of the schema {@code public} in the database {@code postgres}
+     */
+    public record CommonNames(
+            @DefaultValue List<@Pattern(regexp = COMMON_NAME, message = COMMON_NAME_RULE) String> nodes,
+            @DefaultValue List<@Pattern(regexp = COMMON_NAME, message = COMMON_NAME_RULE) String> monitor,
+            @DefaultValue List<@Pattern(regexp = COMMON_NAME, message = COMMON_NAME_RULE) String> store) {}
+
+    EngineSettings engineSettings() throws PostgresException {
+        Path data = linkTarget(postgres.dataDirectory().toAbsolutePath().normalize());
         return new EngineSettings(
                 node,
-                linkTarget(postgres.dataDirectory().toAbsolutePath().normalize()),
+                data,
                 postgres.configurationDirectory().map(Path::of).map(Path::toAbsolutePath),
                 postgres.binDir().map(Path::of),
                 postgres.runAs(),
                 stateDirectory.toAbsolutePath().resolve("postgres.log"),
                 new EngineSettings.Network(
                         postgres.port(), postgres.listenAddresses(), postgres.replicationNetworks(), postgres.hba()),
-                new EngineSettings.Credentials(postgres.username(), postgres.password(), tls),
+                postgres.credentials(data),
                 postgres.allParameters(),
                 postgres.restoreCommand(),
                 new EngineSettings.Timeouts(

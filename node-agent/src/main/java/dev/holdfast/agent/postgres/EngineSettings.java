@@ -47,8 +47,50 @@ public record EngineSettings(
         }
     }
 
-    /** The superuser role with which the agents of a cluster connect to each other's servers. */
-    public record Credentials(String username, String password, ReplicationTls tls) {
+    /**
+     * How the agents of a cluster log in to their own and each other's servers.
+     *
+     * @param username the superuser that has a password
+     * @param tls for connections to other nodes
+     * @param certificates empty if the agent manages no certificate, and therefore no {@link InternalRole}
+     * @param superuserAccess whether {@code username} may log in from other addresses than loopback
+     */
+    public record Credentials(
+            String username,
+            SuperuserPassword superuserPassword,
+            ReplicationTls tls,
+            Optional<CertificateSettings> certificates,
+            boolean superuserAccess) {
+
+        /** Creates credentials with which all connections use the superuser's password. */
+        public Credentials(String username, String password, ReplicationTls tls) {
+            this(username, SuperuserPassword.of(password), tls, Optional.empty(), true);
+        }
+
+        /** Returns the superuser's current password. */
+        public String password() {
+            return superuserPassword.current();
+        }
+
+        /** Returns whether this node logs in to other nodes with its certificate. */
+        public boolean usesCertificate() {
+            return tls.clientCertificate().isPresent();
+        }
+
+        /** Returns the role with which this node connects for the purpose of the given one. */
+        public String usernameFor(InternalRole role) {
+            return usesCertificate() ? role.roleName() : username;
+        }
+
+        /** Returns the password for {@link #usernameFor}, which is empty with a certificate. */
+        public String peerPassword() {
+            return usesCertificate() ? "" : password();
+        }
+
+        /** Returns the server parameters that the certificate needs, which take precedence over all others. */
+        public Map<String, String> tlsParameters() {
+            return certificates.map(CertificateSettings::parameters).orElse(Map.of());
+        }
 
         /** Omits the password. */
         @Override

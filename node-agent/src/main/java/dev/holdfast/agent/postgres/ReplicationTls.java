@@ -7,10 +7,17 @@ import java.util.Optional;
  *
  * @param mode a libpq {@code sslmode}
  * @param rootCertificate path of the trusted CA certificates; empty for libpq's default
+ * @param clientCertificate path of a PEM file with the certificate and key that authenticate this node; empty if a
+ *     password does
  */
-public record ReplicationTls(String mode, Optional<String> rootCertificate) {
+public record ReplicationTls(String mode, Optional<String> rootCertificate, Optional<String> clientCertificate) {
 
     public static final ReplicationTls DEFAULT = new ReplicationTls("prefer", Optional.empty());
+
+    /** Creates settings without a client certificate. */
+    public ReplicationTls(String mode, Optional<String> rootCertificate) {
+        this(mode, rootCertificate, Optional.empty());
+    }
 
     /** Returns whether unencrypted connections are rejected. */
     public boolean isRequired() {
@@ -22,6 +29,10 @@ public record ReplicationTls(String mode, Optional<String> rootCertificate) {
         return " sslmode=" + mode
                 + rootCertificate
                         .map(path -> " sslrootcert=" + LibpqQuoting.quote(path))
+                        .orElse("")
+                + clientCertificate
+                        .map(LibpqQuoting::quote)
+                        .map(path -> " sslcert=" + path + " sslkey=" + path)
                         .orElse("");
     }
 }

@@ -41,9 +41,14 @@ class AgentSettingsTest {
                         List.of("samenet"),
                         List.of(),
                         "holdfast",
-                        "secret",
+                        Optional.of("secret"),
+                        Optional.empty(),
+                        true,
                         "prefer",
                         Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        new AgentSettings.CommonNames(List.of(), List.of(), List.of()),
                         Map.of(),
                         Optional.empty(),
                         Optional.empty(),
@@ -70,6 +75,15 @@ class AgentSettingsTest {
                 .isInstanceOf(BindException.class)
                 .rootCause()
                 .hasMessageContaining("isolation-timeout");
+    }
+
+    @Test
+    void rejectsCredentialsThatWouldLockOutTheOtherNodes() {
+        Map.of("superuser-access", "false", "ssl-cert", "tls.crt", "password-file", "password")
+                .forEach((name, value) -> assertThatThrownBy(
+                                () -> bind(Map.of("holdfast.agent.postgres." + name, value)))
+                        .rootCause()
+                        .hasMessageContaining(name));
     }
 
     private static AgentSettings bind(Map<String, String> properties) {

@@ -38,6 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WalAndFilesTest {
 
+    private static final EngineSettings.Credentials PASSWORD_ONLY =
+            new EngineSettings.Credentials("holdfast", "secret", ReplicationTls.DEFAULT);
+
     private static final String HISTORY = """
             1\t0/3000100\tno recovery target specified
 
@@ -103,8 +106,8 @@ class WalAndFilesTest {
     void clientHbaRecordsDoNotAffectBlocking() {
         List<String> clients = List.of("host shop app all scram-sha-256", "host all all all reject");
 
-        String closed = HbaBlock.applyTo("", "holdfast", false, List.of("samenet"), clients, true);
-        String open = HbaBlock.applyTo(closed, "holdfast", false, List.of("samenet"), clients, false);
+        String closed = HbaBlock.applyTo("", "holdfast", PASSWORD_ONLY, List.of("samenet"), clients, true);
+        String open = HbaBlock.applyTo(closed, "holdfast", PASSWORD_ONLY, List.of("samenet"), clients, false);
 
         assertThat(closed).containsSubsequence("host all all all reject\n", "host shop app");
         assertThat(open).containsOnlyOnce("host shop app");
@@ -127,15 +130,15 @@ class WalAndFilesTest {
 
     private static String hbaBlock(String file, boolean clientsBlocked) {
         List<String> clients = List.of("hostnossl all all all reject");
-        return HbaBlock.applyTo(file, "holdfast", false, List.of("samenet"), clients, clientsBlocked);
+        return HbaBlock.applyTo(file, "holdfast", PASSWORD_ONLY, List.of("samenet"), clients, clientsBlocked);
     }
 
     @Test
     void hbaBlockPreservesUserRecords() {
         String users = "# mine\nlocal all all peer\nhost all all 10.0.0.0/8 scram-sha-256\n";
 
-        String closed = HbaBlock.applyTo(users, "holdfast", false, List.of("samenet"), List.of(), true);
-        String open = HbaBlock.applyTo(closed, "holdfast", false, List.of("samenet"), List.of(), false);
+        String closed = HbaBlock.applyTo(users, "holdfast", PASSWORD_ONLY, List.of("samenet"), List.of(), true);
+        String open = HbaBlock.applyTo(closed, "holdfast", PASSWORD_ONLY, List.of("samenet"), List.of(), false);
 
         assertThat(HbaBlock.blocksClients(closed)).isTrue();
         assertThat(HbaBlock.blocksClients(open)).isFalse();

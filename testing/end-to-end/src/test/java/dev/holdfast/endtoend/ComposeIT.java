@@ -23,6 +23,7 @@ class ComposeIT {
     private final Shell shell = new Shell(Map.of(
             "COMPOSE_PROJECT_NAME",
                     "holdfast-test-" + UUID.randomUUID().toString().substring(0, 8),
+            "HOLDFAST_SUPERUSER_ACCESS", "true",
             "HOLDFAST_HTTP_PORT", "0",
             "HOLDFAST_CONTROL_PORT", "0",
             "HOLDFAST_READ_WRITE_PORT", "0",
@@ -90,7 +91,7 @@ class ComposeIT {
         assertThat(shell.run("docker compose exec -T db-1 ls /etc/holdfast/secrets")
                         .lines())
                 .filteredOn(file -> !file.endsWith("-sha256"))
-                .containsExactly("postgres-password");
+                .containsExactly("ca.crt", "postgres-password", "tls.crt", "tls.key");
         String curl = "docker compose exec -T gateway curl -s -o /dev/null -w '%{http_code}'"
                 + " -H 'Authorization: Bearer " + secret("gateway-token") + "' ";
         assertThat(shell.run(curl + "-X PUT http://region:9101/api/v1/regions/other"))

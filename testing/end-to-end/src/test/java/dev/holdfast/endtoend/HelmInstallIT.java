@@ -296,8 +296,11 @@ class HelmInstallIT {
         assertThat(kubectl("exec deployment/holdfast-gateway -- env HOLDFAST_TOKEN=" + secret("auth", "read-token")
                         + " holdfast status"))
                 .contains("db-0");
+        rotateSuperuserPassword();
         assertThat(pods()).containsExactlyElementsOf(before);
         deletePrimaryPod();
+        // The test pod connects to the new primary through the gateway, with sslmode=verify-full.
+        assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
     }
 
     @Test
@@ -408,6 +411,27 @@ class HelmInstallIT {
                         () -> assertThat(kubectl("logs --tail -1" + SERVERS).lines())
                                 .filteredOn(line -> line.contains("Reloaded the SSL bundle internal"))
                                 .hasSize(7 * (revision - 1)));
+    }
+
+    /** Only the primary's pod is told to refresh its files, so the standbys reconnect while they have the old password. */
+    private void rotateSuperuserPassword() throws Exception {
+        String primary = connect().database().primaryNode();
+        String original = secret("pg-db", "postgres-password");
+        String patch = "patch secret holdfast-pg-db -p '{\"stringData\": {\"postgres-password\": \"%s\"}}'";
+        kubectl(patch.formatted("rotated"));
+        kubectl("annotate pod holdfast-pg-" + primary + " --overwrite rotation=password");
+        Installation installation = connect();
+        installation.awaitHealthy();
+
+        installation.query("SELECT count(pg_terminate_backend(pid, 5000)) FROM pg_stat_replication");
+
+        installation.query("SELECT pg_logical_emit_message(true, 'test', 'waits for a standby')");
+        assertThat(installation.query("SELECT string_agg(DISTINCT usename || ' ' || ssl, ',')"
+                        + " FROM pg_stat_replication JOIN pg_stat_ssl USING (pid) WHERE state = 'streaming'"))
+                .isEqualTo("holdfast_replication true");
+        // Otherwise, a later rollback would conflict with the patch.
+        kubectl(patch.formatted(original));
+        kubectl("annotate pods --overwrite rotation=restored" + SERVERS);
     }
 
     private void assertGatewayIsConfined() throws Exception {

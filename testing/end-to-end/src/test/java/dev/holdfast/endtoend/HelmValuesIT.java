@@ -277,7 +277,8 @@ class HelmValuesIT {
     @Test
     void keepsZeroAndEmptyOverrides() throws Exception {
         assertThat(SHELL.run(TEMPLATE
-                        + "--set-json 'postgresClusters.db.nodes=[{\"priority\":0}],postgresClusters.db.hba=[]'"))
+                        + "--set-json 'postgresClusters.db.nodes=[{\"priority\":0}],postgresClusters.db.hba=[]'"
+                        + " --set postgresClusters.db.requireTls=false"))
                 .contains("priority: 0", "hba: []");
     }
 
@@ -413,6 +414,40 @@ class HelmValuesIT {
                         + " --show-only templates/certificates.yaml"))
                 .contains("secretName: holdfast-tls-pg-db", "holdfast-pg-db-2.shop.svc", "ipAddresses: [\"127.0.0.1\"]")
                 .doesNotContain("kind: Secret");
+    }
+
+    @Test
+    void securesPostgresAndTheStoreWithCertificates() throws Exception {
+        String manifests = SHELL.run(TEMPLATE + "--namespace shop --set tls.issuer=cert-manager,tls.issuerRef.name=ca"
+                + ",tls.postgresHosts={db.example},postgresClusters.other.postgresql.listeners.readWrite=5434");
+
+        assertThat(manifests)
+                .containsPattern(
+                        "commonName: holdfast-tls-pg-db\\s+dnsNames: .*\"holdfast-postgres.shop.svc\".*\"db.example\"")
+                .containsPattern("commonName: holdfast-tls-store\\s+dnsNames: .\"holdfast-store\"")
+                .containsPattern("monitor:\\s+- holdfast-tls-health\\s+nodes:\\s+- holdfast-tls-pg-db\\s")
+                .containsPattern("node-control-common-names:\\s+- holdfast-tls-failover\\s")
+                .contains("holdfast-tls-pg-{cluster}", "superuser-access: false", "hostnossl all all all reject")
+                .contains("holdfast-store:5432/holdfast?user=holdfast_store&sslmode=verify-full")
+                .doesNotContain("HOLDFAST_STORE_PASSWORD", "HOLDFAST_AGENT_POSTGRES_PASSWORD");
+    }
+
+    @Test
+    void generatesACertificateOnceAndKeepsItsAuthority(@TempDir Path directory) throws Exception {
+        String generate = "deploy/generate-certificate %1$s/ca %1$s/db db db-1 127.0.0.1".formatted(directory);
+        Path certificate = directory.resolve("db/tls.crt");
+        SHELL.run(generate);
+        String first = Files.readString(certificate);
+        Files.copy(directory.resolve("db/ca.crt"), directory.resolve("trusted.crt"));
+
+        SHELL.run(generate);
+        assertThat(certificate).hasContent(first);
+        Files.delete(certificate);
+        SHELL.run(generate);
+
+        assertThat(certificate).content().isNotEqualTo(first);
+        SHELL.run("openssl verify -x509_strict -purpose sslclient -verify_hostname db-1 -verify_ip 127.0.0.1 -CAfile "
+                + directory.resolve("trusted.crt") + " " + certificate);
     }
 
     private static String sha256(String token) throws Exception {

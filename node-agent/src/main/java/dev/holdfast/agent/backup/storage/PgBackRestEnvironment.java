@@ -3,6 +3,7 @@ package dev.holdfast.agent.backup.storage;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.InternalRole;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.RepositoryCredentials;
 import dev.holdfast.api.problem.FieldError;
@@ -63,7 +64,7 @@ final class PgBackRestEnvironment {
         set("stanza", location.stanza());
         set("pg1-path", data);
         set("pg1-port", settings.network().port());
-        set("pg1-user", settings.credentials().username());
+        set("pg1-user", settings.credentials().usernameFor(InternalRole.AGENT));
         // The spool records which files are archived. If two repositories shared it, one would silently miss WAL.
         String repository = Digest.of(location.repository().location(), 8);
         set("lock-path", directory.resolve("lock").resolve(repository));

@@ -671,7 +671,12 @@ final class PgBackRestRepository implements Repository {
         command.addAll(arguments);
         Map<String, String> environment = new HashMap<>(options(settings.data()));
         environment.putAll(Map.of(
-                "PGHOST", "127.0.0.1", "PGPASSWORD", settings.credentials().password()));
+                "PGHOST", "127.0.0.1", "PGPASSWORD", settings.credentials().peerPassword()));
+        settings.credentials()
+                .tls()
+                .clientCertificate()
+                .ifPresent(path ->
+                        environment.putAll(Map.of("PGSSLMODE", "require", "PGSSLCERT", path, "PGSSLKEY", path)));
         environment.put("PGOPTIONS", PostgresClient.sessionOptions(binaries.majorVersion()));
         Pattern separator = arguments.contains("--recurse") ? LINE_OR_ENTRY : LINE;
         List<String> error = new CopyOnWriteArrayList<>();

@@ -3,6 +3,7 @@ package dev.holdfast.agent.postgres.clone;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.InternalRole;
 import dev.holdfast.agent.postgres.LibpqQuoting;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -236,13 +237,13 @@ public final class DataDirectoryCopier {
 
     private String conninfo(Endpoint upstream) {
         return "host=" + LibpqQuoting.quote(upstream.host()) + " port=" + upstream.port() + " user="
-                + LibpqQuoting.quote(settings.credentials().username()) + " dbname=postgres"
+                + LibpqQuoting.quote(settings.credentials().usernameFor(InternalRole.AGENT)) + " dbname=postgres"
                 + " connect_timeout=5 application_name=" + PostgresClient.APPLICATION_NAME
                 + settings.credentials().tls().libpqOptions() + ManagedSettings.KEEPALIVES;
     }
 
     /** Passes the password in the environment, which, unlike a command line, other users cannot read. */
     private Map<String, String> passwordEnvironment() {
-        return Map.of("PGPASSWORD", settings.credentials().password());
+        return Map.of("PGPASSWORD", settings.credentials().peerPassword());
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres.config;
 
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.CertificateSettings;
 import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -170,12 +171,15 @@ public final class DataDirectory {
                         content + "\n# Added by the Holdfast node-agent to include the settings that it manages.\n"
                                 + ManagedSettings.INCLUDE + "\n");
             }
+            if (credentials.certificates().isPresent()) {
+                writeIdent(credentials.certificates().get());
+            }
             Path hba = configuration.resolve("pg_hba.conf");
             String entries = readBytewise(hba);
             String desired = HbaBlock.applyTo(
                     entries,
                     toBytewise(credentials.username()),
-                    credentials.tls().isRequired(),
+                    credentials,
                     network.replicationNetworks(),
                     network.hba().stream().map(DataDirectory::toBytewise).toList(),
                     clientsBlocked);
@@ -184,6 +188,18 @@ public final class DataDirectory {
             }
             return path;
         });
+    }
+
+    private void writeIdent(CertificateSettings certificates) throws IOException {
+        Path ident = configuration.resolve("pg_ident.conf");
+        if (Files.notExists(ident)) {
+            DurableFile.writeOwnedBy(path, ident, "");
+        }
+        String entries = readBytewise(ident);
+        String desired = HbaBlock.applyToIdent(entries, certificates, DataDirectory::toBytewise);
+        if (!desired.equals(entries)) {
+            writeBytewise(ident, desired);
+        }
     }
 
     /** Maps each byte to one character, because the user's files can have any encoding. */

@@ -1,7 +1,11 @@
 package dev.holdfast.agent.postgres.config;
 
+import dev.holdfast.agent.postgres.CertificateSettings;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.InternalRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +32,11 @@ public final class HbaBlock {
 
     /** Marks records that the server has not checked yet. Every other change of the block drops them. */
     private static final String CANDIDATE_SUFFIX = " # being validated";
+
+    private static final List<String> LOOPBACK = List.of("127.0.0.1/32", "::1/128");
+
+    /** The name of the agent's user name map in {@code pg_ident.conf}. */
+    private static final String MAP = "holdfast_certificates";
 
     private HbaBlock() {}
 
@@ -79,8 +88,7 @@ public final class HbaBlock {
     /**
      * Returns the file content with an updated block, which keeps its declared records.
      *
-     * @param role of the agents
-     * @param tls whether the agents and standbys must use TLS
+     * @param role the name of the superuser, in the same encoding as {@code file}
      * @param networks of the other agents and standbys, in {@code pg_hba.conf} syntax
      * @param clients records for clients, which have no effect while clients are blocked
      * @param clientsBlocked whether all other connections are rejected
@@ -88,25 +96,75 @@ public final class HbaBlock {
     public static String applyTo(
             String file,
             String role,
-            boolean tls,
+            EngineSettings.Credentials credentials,
             List<String> networks,
             List<String> clients,
             boolean clientsBlocked) {
         List<String> block = new ArrayList<>();
         block.add(BEGIN);
-        for (String network : Stream.concat(Stream.of("127.0.0.1/32", "::1/128"), networks.stream())
-                .toList()) {
-            block.add(
-                    (tls ? "hostssl" : "host") + " all,replication " + quote(role) + " " + network + " scram-sha-256");
+        block.addAll(superuserRecords(role, credentials, networks));
+        if (credentials.certificates().isPresent()) {
+            for (String network :
+                    Stream.concat(LOOPBACK.stream(), networks.stream()).toList()) {
+                block.add(certificateRecord("all,replication", InternalRole.AGENT, network));
+                // Slot synchronization connects to the database postgres.
+                block.add(certificateRecord("postgres,replication", InternalRole.REPLICATION, network));
+            }
         }
         if (clientsBlocked) {
             block.add(REJECT_LOCAL);
             block.add(REJECT_HOSTS);
         }
+        credentials.certificates().ifPresent(certificates -> block.addAll(serviceRecords(certificates)));
         clients.forEach(client -> block.add(client + CLIENT_SUFFIX));
         file.lines().filter(HbaBlock::isDeclared).forEach(block::add);
         block.add(END);
         return block.stream().collect(Collectors.joining("\n", "", "\n")) + removeBlock(file);
+    }
+
+    /**
+     * Returns the content of {@code pg_ident.conf} with an updated block, which maps common names to roles.
+     *
+     * @param encoding converts a name to the same encoding as {@code file}
+     */
+    static String applyToIdent(String file, CertificateSettings certificates, UnaryOperator<String> encoding) {
+        return certificates.roles().stream()
+                        .flatMap(role -> certificates.commonNamesOf(role).stream()
+                                .map(name -> MAP + " " + quote(encoding.apply(name)) + " " + role.roleName()))
+                        .collect(Collectors.joining("\n", BEGIN + "\n", "\n" + END + "\n"))
+                + removeBlock(file);
+    }
+
+    private static List<String> superuserRecords(
+            String role, EngineSettings.Credentials credentials, List<String> networks) {
+        String subject = " all,replication " + quote(role) + " ";
+        String type = credentials.tls().isRequired() ? "hostssl" : "host";
+        // The agent must reach its server even if the certificate that it manages is unusable.
+        String loopbackType = credentials.certificates().isPresent() ? "host" : type;
+        List<String> records = new ArrayList<>();
+        LOOPBACK.forEach(network -> records.add(loopbackType + subject + network + " scram-sha-256"));
+        if (credentials.superuserAccess()) {
+            networks.forEach(network -> records.add(type + subject + network + " scram-sha-256"));
+        } else {
+            records.add("host" + subject + "all reject");
+        }
+        return records;
+    }
+
+    /** Admits the services like other clients, and keeps the user's records from applying to any internal role. */
+    private static List<String> serviceRecords(CertificateSettings certificates) {
+        List<String> records = new ArrayList<>();
+        for (InternalRole role : certificates.roles()) {
+            if (role == InternalRole.MONITOR || role == InternalRole.STORE) {
+                records.add(certificateRecord("all", role, "all"));
+            }
+            records.add("host all,replication " + role.roleName() + " all reject");
+        }
+        return records;
+    }
+
+    private static String certificateRecord(String databases, InternalRole role, String network) {
+        return "hostssl " + databases + " " + role.roleName() + " " + network + " cert map=" + MAP;
     }
 
     private static String removeBlock(String file) {

@@ -182,6 +182,13 @@ final class ParameterApplier {
 
     /** Runs {@code postgres -C}, which parses the parameters like the server but accepts no connections. */
     Optional<String> findParseError(Map<String, String> desired) throws PostgresException, InterruptedException {
+        Optional<String> managed = local.settings().credentials().tlsParameters().keySet().stream()
+                .filter(desired::containsKey)
+                .sorted()
+                .findFirst();
+        if (managed.isPresent()) {
+            return managed.map(name -> name + " is set by the agent from holdfast.agent.postgres.ssl-cert; remove it");
+        }
         List<String> arguments =
                 new ArrayList<>(List.of("-D", local.settings().data().toString(), "-C", "data_directory"));
         arguments.addAll(local.settings().configFileArguments());

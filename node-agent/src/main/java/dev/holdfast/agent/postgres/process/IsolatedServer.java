@@ -3,6 +3,7 @@ package dev.holdfast.agent.postgres.process;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.InternalRole;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * A temporary server on a restored copy of the data. It ignores the copy's own configuration, and cannot archive WAL,
@@ -57,6 +59,9 @@ public final class IsolatedServer implements AutoCloseable {
     private final PostgresBinaries binaries;
     private final Poller poller;
     private Optional<Process> process = Optional.empty();
+
+    /** The copy keeps the password that it was given, even if the agent's is rotated. */
+    private Optional<String> adoptedPassword = Optional.empty();
 
     /** The directory holds the configuration and the log, and the data in {@link #data}. */
     public IsolatedServer(Path directory, EngineSettings settings, PostgresBinaries binaries, Poller poller) {
@@ -185,7 +190,7 @@ public final class IsolatedServer implements AutoCloseable {
                 return new PostgresClient(
                         new Endpoint("127.0.0.1", port),
                         credentials.username(),
-                        credentials.password(),
+                        adoptedPassword.orElseGet(credentials::password),
                         ReplicationTls.DEFAULT);
             }
             monitor.check();
@@ -217,7 +222,8 @@ public final class IsolatedServer implements AutoCloseable {
     }
 
     /**
-     * Gives the stopped copy this agent's superuser and password, because the backup may predate them.
+     * Gives the stopped copy this agent's superuser and password, and the roles of the nodes, because the backup may
+     * predate them.
      *
      * @param disableSubscriptions for a copy of another cluster, which would take over that cluster's publisher slots
      * @throws IOException if the script cannot be written or deleted, or the single-user server cannot be started
@@ -227,18 +233,25 @@ public final class IsolatedServer implements AutoCloseable {
      */
     public void adopt(boolean disableSubscriptions) throws IOException, PostgresException, InterruptedException {
         String role = quotedRole();
-        String password = settings.credentials()
-                .password()
-                .replace("\\", "\\\\")
-                .replace("'", "''")
-                .replace("\n", "\\n");
-        // The first statement fails if the role exists.
-        runSingleUser("set up the role " + role, """
+        adoptedPassword = Optional.of(settings.credentials().password());
+        String password =
+                adoptedPassword.get().replace("\\", "\\\\").replace("'", "''").replace("\n", "\\n");
+        List<InternalRole> nodeRoles = settings.credentials().certificates().isPresent()
+                ? List.of(InternalRole.AGENT, InternalRole.REPLICATION)
+                : List.of();
+        String create = nodeRoles.stream()
+                .map(internal -> "CREATE ROLE " + internal.roleName() + "\n")
+                .collect(Collectors.joining());
+        String alter = nodeRoles.stream()
+                .map(internal -> internal.alterStatement() + "\n")
+                .collect(Collectors.joining());
+        // CREATE ROLE fails if the role exists.
+        runSingleUser("set up the role " + role, create + """
                 CREATE ROLE %1$s
                 SET exit_on_error = on
                 ALTER ROLE %1$s SUPERUSER LOGIN PASSWORD E'%2$s' VALID UNTIL 'infinity'
                 UPDATE pg_catalog.pg_subscription SET subenabled = false WHERE %3$s
-                """.formatted(role, password, disableSubscriptions));
+                """.formatted(role, password, disableSubscriptions) + alter);
     }
 
     /**

@@ -2,10 +2,10 @@ package dev.holdfast.agent.postgres.process;
 
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.InternalRole;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.ReplicationTls;
 import dev.holdfast.agent.postgres.config.AsyncStandbySlots;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.DeclaredParameters;
@@ -82,10 +82,7 @@ public final class LocalServer {
         Endpoint address = new Endpoint("127.0.0.1", settings.network().port());
         this.unusableData = new UnusableDataMarker(settings);
         this.asyncStandbySlots = new AsyncStandbySlots(settings.data(), poller::now);
-        // The certificate need not be valid for the loopback address.
-        this.client = new PostgresClient(
-                        address, credentials.username(), credentials.password(), ReplicationTls.DEFAULT)
-                .withConnectionPool();
+        this.client = PostgresClient.forLoopback(address, credentials).withConnectionPool();
         this.postmasterProbe = new PostmasterProbe(address, poller::now);
     }
 
@@ -151,9 +148,10 @@ public final class LocalServer {
         return client.withConnection(timeouts().call(), callback);
     }
 
-    /** Returns a client for another node's server, with the same credentials. */
+    /** Returns a client for another node's server. */
     public PostgresClient clientFor(Endpoint address) {
-        return new PostgresClient(address, credentials.username(), credentials.password(), credentials.tls());
+        return new PostgresClient(
+                address, credentials.usernameFor(InternalRole.AGENT), credentials.peerPassword(), credentials.tls());
     }
 
     public boolean isRunning() {
@@ -507,6 +505,31 @@ public final class LocalServer {
         return postmaster.reload();
     }
 
+    /**
+     * Makes the server load its certificate and {@code pg_hba.conf} again. If an earlier agent process wrote the
+     * settings, they are first written again with the same role, because the agent's credentials may have changed.
+     *
+     * @param upstream the assigned upstream, which is used only if the standby is already connected to one
+     * @return false if the server is not running, or cannot handle the signal yet
+     * @throws PostgresException if the signal cannot be sent, or as {@link #apply} does
+     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
+     */
+    public boolean reloadAccess(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
+        if (lastWritten.isPresent()) {
+            return postmaster.reload();
+        }
+        ServerObservation observed = observe();
+        String names = observed.synchronousStandbyNames();
+        apply(
+                observed.inRecovery()
+                        ? standbySettings(upstream.filter(
+                                        _ -> !observed.primaryConninfo().isEmpty()))
+                                .withStandbyNames(names)
+                        : primarySettings(Optional.of(names)),
+                data.areClientsBlocked());
+        return true;
+    }
+
     private static boolean isInEffectAfterReload(
             Optional<String> before, ManagedSettings desired, Connection connection) throws PostgresException {
         try {
@@ -605,6 +628,7 @@ public final class LocalServer {
         }
         Map<String, String> effective = new HashMap<>(parameters.effectiveParameters());
         effective.putIfAbsent(SlotWalLimit.SETTING, slotWalLimit.get());
+        effective.putAll(credentials.tlsParameters());
         return effective;
     }
 
@@ -618,7 +642,11 @@ public final class LocalServer {
                 settings.network().listenAddresses(),
                 effectiveParameters(),
                 upstream.map(from -> new ManagedSettings.UpstreamConnection(
-                        from, settings.node(), credentials.username(), credentials.password(), credentials.tls())),
+                        from,
+                        settings.node(),
+                        credentials.usernameFor(InternalRole.REPLICATION),
+                        credentials.peerPassword(),
+                        credentials.tls())),
                 Optional.of(ManagedSettings.UNSATISFIABLE_QUORUM));
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.process;
 
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.InternalRole;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.ReplicationTls;
 import dev.holdfast.agent.postgres.process.ServerObservation.Receiver;
@@ -10,6 +12,7 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.postgres.SlotName;
+import dev.holdfast.platform.tls.PemSocketFactory;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -28,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.commons.dbcp2.PoolableConnection;
 import org.apache.commons.dbcp2.PoolableConnectionFactory;
 import org.apache.commons.dbcp2.PoolingDataSource;
@@ -119,26 +123,50 @@ public final class PostgresClient implements AutoCloseable {
 
     private final Endpoint address;
     private final String username;
-    private final String password;
+    private final Supplier<String> password;
     private final ReplicationTls tls;
+    /** Has the credentials to try if the server rejects this client's. */
+    private final Optional<PostgresClient> fallback;
+
     private final Optional<PoolingDataSource<?>> pool;
 
     /** Creates a client that opens a new connection for each query. */
     PostgresClient(Endpoint address, String username, String password, ReplicationTls tls) {
-        this(address, username, password, tls, Optional.empty());
+        this(address, username, () -> password, tls, Optional.empty(), Optional.empty());
     }
 
     private PostgresClient(
             Endpoint address,
             String username,
-            String password,
+            Supplier<String> password,
             ReplicationTls tls,
+            Optional<PostgresClient> fallback,
             Optional<PoolingDataSource<?>> pool) {
         this.address = address;
         this.username = username;
         this.password = password;
         this.tls = tls;
+        this.fallback = fallback;
         this.pool = pool;
+    }
+
+    /**
+     * Creates a client for the node's own server. It logs in with the password, or else with the certificate, so that
+     * neither a password rotation nor an expired certificate locks the agent out.
+     */
+    static PostgresClient forLoopback(Endpoint address, EngineSettings.Credentials credentials) {
+        // The certificate need not be valid for the loopback address.
+        Optional<PostgresClient> withCertificate = credentials
+                .certificates()
+                .map(certificates -> new PostgresClient(
+                        address, InternalRole.AGENT.roleName(), "", certificates.clientTls("verify-ca")));
+        return new PostgresClient(
+                address,
+                credentials.username(),
+                credentials::password,
+                ReplicationTls.DEFAULT,
+                withCertificate,
+                Optional.empty());
     }
 
     /** Returns the {@code PGOPTIONS} that give a tool's session the same settings as the agent's own. */
@@ -167,7 +195,8 @@ public final class PostgresClient implements AutoCloseable {
         config.setTestOnBorrow(true);
         GenericObjectPool<PoolableConnection> connections = new GenericObjectPool<>(factory, config);
         factory.setPool(connections);
-        return new PostgresClient(address, username, password, tls, Optional.of(new PoolingDataSource<>(connections)));
+        return new PostgresClient(
+                address, username, password, tls, fallback, Optional.of(new PoolingDataSource<>(connections)));
     }
 
     /**
@@ -433,17 +462,61 @@ public final class PostgresClient implements AutoCloseable {
         return open(jdbcUrl(database), textProperties(readTimeout));
     }
 
-    private Properties textProperties(Duration readTimeout) {
+    private static Properties textProperties(Duration readTimeout) {
         Properties properties = connectionProperties(readTimeout);
         properties.setProperty("prepareThreshold", "0");
         properties.setProperty("binaryTransfer", "false");
         return properties;
     }
 
-    private static Connection open(String url, Properties properties) throws SQLException {
-        Connection connection = DriverManager.getConnection(url, properties);
+    private Connection open(String url, Properties properties) throws SQLException {
+        Connection connection = logIn(url, properties);
         try (Statement statement = connection.createStatement()) {
             statement.execute(DISABLE_TRANSACTION_TIMEOUT);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private Connection logIn(String url, Properties session) throws SQLException {
+        Properties properties = new Properties();
+        properties.putAll(session);
+        properties.setProperty("user", username);
+        properties.setProperty("password", password.get());
+        properties.setProperty("sslmode", tls.mode());
+        tls.rootCertificate().ifPresent(path -> properties.setProperty("sslrootcert", path));
+        tls.clientCertificate().ifPresent(path -> {
+            properties.setProperty("sslfactory", PemSocketFactory.class.getName());
+            properties.setProperty("sslcert", path);
+            properties.setProperty("sslkey", path);
+        });
+        try {
+            return DriverManager.getConnection(url, properties);
+        } catch (SQLException rejected) {
+            if (fallback.isEmpty() || !isNotAuthorized(rejected)) {
+                throw rejected;
+            }
+            try {
+                return assumeRole(fallback.get().logIn(url, session));
+            } catch (SQLException e) {
+                // Callers must see that the server is full or misconfigured, which it reports after authentication.
+                if (TOO_MANY_CONNECTIONS.equals(e.getSQLState()) || isCausedBySettings(e)) {
+                    throw e;
+                }
+                throw new SQLException(
+                        rejected.getMessage() + "; the certificate also failed: " + e.getMessage(),
+                        rejected.getSQLState(),
+                        e);
+            }
+        }
+    }
+
+    /** Makes the owner of new objects, and {@code $user} in the search path, independent of how the agent logged in. */
+    private Connection assumeRole(Connection connection) throws SQLException {
+        try {
+            queryValue(connection, "SELECT pg_catalog.set_config('role', ?, false)", username);
             return connection;
         } catch (SQLException e) {
             connection.close();
@@ -455,12 +528,8 @@ public final class PostgresClient implements AutoCloseable {
         return "jdbc:postgresql://" + address + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
     }
 
-    private Properties connectionProperties(Duration readTimeout) {
+    private static Properties connectionProperties(Duration readTimeout) {
         Properties properties = new Properties();
-        properties.setProperty("user", username);
-        properties.setProperty("password", password);
-        properties.setProperty("sslmode", tls.mode());
-        tls.rootCertificate().ifPresent(path -> properties.setProperty("sslrootcert", path));
         properties.setProperty("ApplicationName", APPLICATION_NAME);
         properties.setProperty("options", SESSION_OPTIONS);
         long seconds = Math.max(1, readTimeout.toSeconds());

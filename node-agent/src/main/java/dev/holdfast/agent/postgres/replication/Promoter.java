@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.replication;
 
 import dev.holdfast.agent.postgres.ActionResult;
+import dev.holdfast.agent.postgres.InternalRole;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -220,10 +221,14 @@ public final class Promoter {
      */
     public void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
         local.apply(local.primarySettings(quorum.map(ManagedSettings::formatAny)), true);
-        local.queryValue("""
+        local.queryValue(
+                """
                 SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
                 WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()
-                    AND NOT (usename = current_user AND application_name = ?)""", PostgresClient.APPLICATION_NAME);
+                    AND NOT (usename IN (?, ?) AND application_name = ?)""",
+                local.settings().credentials().username(),
+                InternalRole.AGENT.roleName(),
+                PostgresClient.APPLICATION_NAME);
     }
 
     /**

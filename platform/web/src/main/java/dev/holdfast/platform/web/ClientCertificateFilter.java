@@ -13,7 +13,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class ClientCertificateFilter extends OncePerRequestFilter {
 
     /** Set only if the handshake has verified the certificate (Jakarta Servlet, "SSL Attributes"). */
-    private static final String CERTIFICATE = "jakarta.servlet.request.X509Certificate";
+    static final String CERTIFICATE = "jakarta.servlet.request.X509Certificate";
 
     private final ProblemWriter problems;
 

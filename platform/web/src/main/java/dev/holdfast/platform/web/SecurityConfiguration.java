@@ -43,7 +43,10 @@ class SecurityConfiguration {
             if (tls.enabled()) {
                 Ssl ssl = Ssl.forBundle(tls.bundle());
                 // Kubernetes and load balancers probe without a certificate, so the handshake cannot require one.
-                ssl.setClientAuth(tls.requireClientCertificate() ? Ssl.ClientAuth.WANT : Ssl.ClientAuth.NONE);
+                ssl.setClientAuth(
+                        tls.requireClientCertificate() || tls.hasCommonNames()
+                                ? Ssl.ClientAuth.WANT
+                                : Ssl.ClientAuth.NONE);
                 factory.setSsl(ssl);
             }
         };
@@ -59,6 +62,9 @@ class SecurityConfiguration {
             throws Exception {
         if (tls.requireClientCertificate()) {
             http.addFilterBefore(new ClientCertificateFilter(problems), BearerTokenAuthenticationFilter.class);
+        }
+        if (tls.hasCommonNames()) {
+            http.addFilterAfter(new CommonNameFilter(tls, problems), BearerTokenAuthenticationFilter.class);
         }
         AccessDeniedHandler forbidden = (request, response, e) -> problems.write(
                 response, ProblemCode.FORBIDDEN, missingScopeMessage(request.getMethod(), request.getRequestURI()));

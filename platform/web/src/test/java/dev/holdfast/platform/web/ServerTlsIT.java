@@ -75,6 +75,44 @@ class ServerTlsIT {
         }
     }
 
+    @Test
+    void limitsTheTokensThatAgentsKnowToTheCertificateOfTheirSender(@TempDir Path directory) throws Exception {
+        TestCertificate failover = TestCertificate.generate("failover", "ip:127.0.0.1");
+        TestCertificate orders = TestCertificate.generate("pg-orders", "ip:127.0.0.1");
+        try (ConfigurableApplicationContext service = new SpringApplicationBuilder(Service.class)
+                .properties(Map.copyOf(failover.install(directory, failover, orders)))
+                .run(
+                        "--spring.application.name=tls-test",
+                        "--spring.config.import=classpath:holdfast-defaults.yaml",
+                        "--server.port=0",
+                        "--holdfast.tls.node-control-common-names=failover",
+                        "--holdfast.tls.agent-common-names=pg-{cluster}",
+                        "--holdfast.access.tokens[0].name=agent",
+                        "--holdfast.access.tokens[0].sha256=" + TokenDirectory.sha256("agent"),
+                        "--holdfast.access.tokens[0].scopes=agent",
+                        "--holdfast.access.tokens[1].name=control",
+                        "--holdfast.access.tokens[1].sha256=" + TokenDirectory.sha256("control"),
+                        "--holdfast.access.tokens[1].scopes=node-control")) {
+            url = URI.create("https://127.0.0.1:" + service.getEnvironment().getProperty("local.server.port"));
+            SslBundle agent = orders.bundleTrusting(failover);
+            SslBundle anonymous =
+                    SslBundle.of(SslStoreBundle.of(null, null, agent.getStores().getTrustStore()));
+
+            // This service has no handlers, so an authorized request is not found.
+            assertThat(get(agent, "/api/v1/clusters/orders/primary", "agent")).startsWith("404");
+            assertThat(get(agent, "/api/v1/clusters/billing/primary", "agent"))
+                    .startsWith("403")
+                    .contains("[pg-billing] (got pg-orders)");
+            assertThat(get(agent, "/api/v1/clusters/%62illing/primary", "agent"))
+                    .startsWith("403");
+            assertThat(get(failover.bundleTrusting(failover), "/api/v1/agent/state", "control"))
+                    .startsWith("404");
+            assertThat(get(agent, "/api/v1/agent/state", "control")).startsWith("403");
+            assertThat(get(anonymous, "/api/v1/agent/state", "control")).startsWith("403");
+            assertThat(get(anonymous, "/actuator/health/liveness", "")).startsWith("200");
+        }
+    }
+
     /** Returns the status and the body of a request on a new connection. */
     private String get(SslBundle bundle, String path, String token) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path));
