@@ -55,7 +55,8 @@ COPY --from=build /layers/node-agent/dependencies/ ./
 COPY --from=build /layers/node-agent/snapshot-dependencies/ /layers/node-agent/application/ ./
 COPY deploy/images/holdfast-java /usr/local/bin/
 RUN holdfast-java --train
-COPY deploy/generate-certificate deploy/generate-secrets deploy/images/holdfast-postgres /usr/local/bin/
+COPY deploy/generate-certificate deploy/generate-secrets deploy/images/holdfast-postgres \
+    deploy/images/holdfast-store-backup /usr/local/bin/
 COPY node-agent/src/main/resources/dev/holdfast/agent/postgres/access/store-role.sql /usr/local/share/holdfast/
 LABEL org.opencontainers.image.title="Holdfast node-agent"
 USER 10001:10001

@@ -2092,6 +2092,68 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "failover-service"
+  /api/v1/clusters/{id}/nodes/{node}/zone:
+    put:
+      tags:
+      - "Nodes"
+      summary: "Report the zone of a node"
+      description: "Called by PostgreSQL agents. Moves the node to the zone if its cluster sets `discoverZones`. Otherwise, a zone that differs from the declared one is rejected."
+      operationId: "reportNodeZone"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "db"
+      - name: "node"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "db-1"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeZoneRequest"
+            example:
+              zone: "a"
+        required: true
+      responses:
+        "204":
+          description: "The node is in this zone"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
   /api/v1/clusters/{id}/parameters:
     get:
       tags:
@@ -11163,7 +11225,7 @@ components:
           format: "int32"
           maximum: 50
           minimum: 1
-          description: "Number of standbys that must flush each commit in `QUORUM` durability. The cluster needs at least one more node than this. Defaults to `1`."
+          description: "Number of standbys that must flush each commit in `QUORUM` durability. The cluster needs at least one more node than this, unless it has a single node and `onStandbyLoss` is `DEGRADE`. Defaults to `1`."
         onCrash:
           type: "string"
           enum:
@@ -11262,7 +11324,7 @@ components:
           format: "int32"
           maximum: 50
           minimum: 1
-          description: "Number of standbys that must flush each commit in `QUORUM` durability. The cluster needs at least one more node than this. Defaults to `1`."
+          description: "Number of standbys that must flush each commit in `QUORUM` durability. The cluster needs at least one more node than this, unless it has a single node and `onStandbyLoss` is `DEGRADE`. Defaults to `1`."
         onCrash:
           type:
           - "string"
@@ -13873,6 +13935,17 @@ components:
           $ref: "#/components/schemas/NodeStatus"
           description: "The observed state."
       description: "A node and its state."
+    NodeZoneRequest:
+      type: "object"
+      properties:
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Zone ID within the node's region."
+      required:
+      - "zone"
+      description: "The zone in which an agent runs."
     ObserverView:
       type: "object"
       properties:
@@ -14695,6 +14768,16 @@ components:
           oneOf:
           - $ref: "#/components/schemas/PublicationPatch"
           - type: "null"
+        hibernated:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the servers are meant to be stopped. The cluster then raises no alert, runs no scheduled backup, and does not count toward the health of a region. Holdfast does not stop the servers. Defaults to `false`."
+        discoverZones:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether agents report the zones of their nodes. The declared `zone` then applies only to a node that is new or moves to another region. Defaults to `false`."
         nodes:
           type:
           - "array"
@@ -14799,6 +14882,12 @@ components:
         publish:
           $ref: "#/components/schemas/Publication"
           description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+        hibernated:
+          type: "boolean"
+          description: "Whether the servers are meant to be stopped. The cluster then raises no alert, runs no scheduled backup, and does not count toward the health of a region. Holdfast does not stop the servers. Defaults to `false`."
+        discoverZones:
+          type: "boolean"
+          description: "Whether agents report the zones of their nodes. The declared `zone` then applies only to a node that is new or moves to another region. Defaults to `false`."
         nodes:
           type:
           - "array"

@@ -53,6 +53,9 @@ operations:
     body: {weight: 5}
   setNodeAdminState:
     body: {adminState: DRAINING, reason: Disk replacement}
+  reportNodeZone:
+    path: {id: db, node: db-1}
+    body: {zone: a}
   deleteNode: {path: {id: node-5}}
 
   acknowledgeAlert:

@@ -1,5 +1,5 @@
 # A redundant installation across three zones, including the store. Copy this file and replace the example values.
-# Create the three Secrets first, as docs/getting-started/kubernetes.md describes.
+# Create the Secrets, the claim and the PriorityClass first, as docs/getting-started/kubernetes.md describes.
 image:
   registry: registry.example.com/holdfast
 
@@ -11,9 +11,16 @@ tls:
   issuerRef: {name: internal-ca, kind: Issuer}
   requireClientCertificates: true
 
-# For a managed PostgreSQL instead, replace these keys with `external`.
+# The values of the label topology.kubernetes.io/zone. Database nodes and observers learn which one they run in.
+regions:
+  default:
+    zones: [eu-west-1a, eu-west-1b, eu-west-1c]
+
 store:
+  backup: {claim: holdfast-store-backups}
+  # For a managed PostgreSQL instead, replace the remaining keys with `external`.
   highlyAvailable: true
+  postgresVersion: 18
   storage: {size: 20Gi}
   pod: {minZones: 3}
   resources:
@@ -25,18 +32,35 @@ gateway:
   service: {type: LoadBalancer, externalTrafficPolicy: Local}
   resources:
     requests: {cpu: "1", memory: 1Gi}
+sqlGateway:
+  enabled: true
+  replicas: 3
+  resources:
+    requests: {cpu: 500m}
+# Checks and calls to agents time out after 500 ms, so these services need a share of the CPU next to busy databases.
 health:
   replicas: 3
+  pod: {minZones: 3}
+  resources:
+    requests: {cpu: 500m}
 failover:
   replicas: 2
+  pod: {minZones: 2}
+  resources:
+    requests: {cpu: 500m}
 region:
   replicas: 2
+  pod: {minZones: 2}
+  resources:
+    requests: {cpu: 250m}
 
 postgresClusters:
   orders:
     existingSecret: orders-superuser
+    postgresVersion: 18
     postgresql:
       listeners: {readWrite: 5432, readOnly: 5433}
+      failover: {failureDomain: ZONE}
       parameters: {shared_buffers: 2GB}
       backup:
         repository:
@@ -55,6 +79,7 @@ postgresClusters:
       limits: {memory: 8Gi}
 
 pod:
+  priorityClassName: holdfast
   topologySpread:
     topology.kubernetes.io/zone: DoNotSchedule
 

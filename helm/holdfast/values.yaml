@@ -93,12 +93,18 @@ alerts:
   rules: {}
 
 postgresDefaults:
-  # With quorum durability, at least the number of synchronous standbys plus two.
+  # 1 for development, without failover. Otherwise, with quorum durability, at least the number of synchronous standbys
+  # plus two. To stop all pods and keep their volumes, set postgresql.hibernated.
   replicas: 3
   # Where the nodes are declared to be. Scheduling is controlled by `pod`.
   region: default
-  zone: default
-  # A complete image reference. Defaults to the node-agent image; set it to pin a PostgreSQL major version.
+  # If this and the zones in `nodes` are empty, and the region has several zones, each node reports the zone of its pod.
+  # That needs Kubernetes 1.35.
+  zone: ""
+  # The PostgreSQL major version, which selects the image node-agent:TAG-pgVERSION. 0 follows the default of each
+  # Holdfast version, which can change, so set it wherever you keep the data.
+  postgresVersion: 0
+  # A complete image reference, to add extensions or to upgrade this cluster separately. Defaults to the node-agent image.
   image: ""
   # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.
   # To rotate the password, change it in the Secret. That needs tls.enabled.
@@ -122,7 +128,9 @@ postgresDefaults:
   # The same for postgresql.backup.secondRepository.
   secondBackupClaim: ""
   secondBackupSecrets: {}
-  # An existing ServiceAccount for the pods, through which an S3 web identity or a GKE workload identity is granted.
+  # Annotations of the cluster's ServiceAccount, FULLNAME-pg-ID, such as the role of a workload identity.
+  serviceAccountAnnotations: {}
+  # An existing ServiceAccount to use instead.
   serviceAccountName: ""
   # The passwords of postgresql.poolers, from existing Secrets: {name, key} for each user name.
   poolerSecrets: {}
@@ -140,7 +148,7 @@ postgresDefaults:
   # How long a terminating primary waits for its switchover.
   switchoverTimeoutSeconds: 60
   # Allow for a second copy of the data: a clone keeps the previous data directory for a day. A restore or a backup
-  # verification needs space for one more.
+  # verification needs space for one more. The size can be raised if the storage class allows volume expansion.
   storage: {size: 10Gi, className: ""}
   resources:
     requests: {cpu: 100m, memory: 512Mi}
@@ -157,6 +165,13 @@ store:
     # A Secret with that user's password. Required with `url`.
     existingSecret: ""
     passwordKey: password
+  # Scheduled control-plane snapshots, from which docs/runbooks/store-lost.md restores the store.
+  backup:
+    # An existing PersistentVolumeClaim for the files. Empty disables the backups.
+    claim: ""
+    # A cron expression, in UTC.
+    schedule: "0 * * * *"
+    retentionDays: 14
   # The remaining keys configure the bundled store.
   # Whether it has three nodes with automatic failover instead of one server. Changing this does not move the data.
   # See docs/guides/highly-available-store.md.
@@ -165,6 +180,8 @@ store:
   nodes: []
   # With highlyAvailable: the application.yaml of the agents.
   config: {}
+  # As in postgresDefaults.
+  postgresVersion: 0
   # A complete image reference. Defaults to the node-agent image.
   image: ""
   storage: {size: 5Gi, className: ""}
@@ -206,6 +223,15 @@ gateway:
     minReplicas: 2
     maxReplicas: 10
     targetCPUUtilizationPercentage: 70
+
+# Separate gateways for the PostgreSQL listeners. They are not autoscaled and receive no HTTP traffic, so scaling the
+# other gateways closes no database session. `resources`, `config` and `pod` are merged over those of `gateway`.
+sqlGateway:
+  enabled: false
+  replicas: 2
+  resources: {}
+  config: {}
+  pod: {}
 
 # health-service: health checks and verdicts.
 health:

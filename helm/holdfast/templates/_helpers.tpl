@@ -1,4 +1,5 @@
 {{/* Templates that take a dict expect `root` (the chart's context) and `component` (the suffix of resource names). */}}
+{{/* A second set of pods of a component has its own suffix, `workload`. */}}
 
 {{- define "holdfast.fullname" -}}
 {{- $default := contains "holdfast" .Release.Name | ternary .Release.Name (print .Release.Name "-holdfast") }}
@@ -6,14 +7,14 @@
 {{- end }}
 
 {{- define "holdfast.name" -}}
-{{ include "holdfast.fullname" .root }}-{{ .component }}
+{{ include "holdfast.fullname" .root }}-{{ .workload | default .component }}
 {{- end }}
 
 {{/* Without `component`, selects the whole release. */}}
 {{- define "holdfast.selector" -}}
 app.kubernetes.io/name: holdfast
 app.kubernetes.io/instance: {{ .root.Release.Name | quote }}
-{{- with .component }}
+{{- with .workload | default .component }}
 app.kubernetes.io/component: {{ . }}
 {{- end }}
 {{- end }}
@@ -74,6 +75,7 @@ labels:
 {{- range $id, $values := .Values.postgresClusters }}
   {{- $cluster := mustMergeOverwrite (deepCopy $.Values.postgresDefaults) (deepCopy $values) }}
   {{- $_ := set $cluster "backupSecrets" ($cluster.backupSecrets | default dict) }}
+  {{- include "holdfast.completeTopology" (list $ $cluster) }}
   {{- $generated := printf "%s-pg-%s" (include "holdfast.fullname" $) $id }}
   {{- $_ := set $clusters $id (set $cluster "secret" ($cluster.existingSecret | default $generated)) }}
 {{- end }}

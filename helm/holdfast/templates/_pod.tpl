@@ -1,10 +1,10 @@
 {{/*
 The metadata and spec of a single-container pod that satisfies the restricted Pod Security profile. Takes:
-  values       the component's values: `pod`, `resources` and `image`, all optional
+  values       the component's values: `pod`, `resources`, `image` and `postgresVersion`, all optional
   image        the image's name below image.registry
   config       optional: the content of the component's ConfigMap, which is then mounted
   certificate  optional: the component whose certificate is mounted at /etc/holdfast/tls
-  template     the name of a template that renders the component's own `container`, `volumes` and `spec`
+  template     the name of a template that renders the component's own `container`, `volumes`, `spec` and `labels`
 */}}
 {{- define "holdfast.pod" -}}
 {{- $image := .root.Values.image }}
@@ -16,7 +16,7 @@ The metadata and spec of a single-container pod that satisfies the restricted Po
 {{- with $own.Error }}{{ fail . }}{{ end -}}
 metadata:
   labels:
-    {{- merge (include "holdfast.selector" . | fromYaml) $pod.labels | toYaml | nindent 4 }}
+    {{- merge (include "holdfast.selector" . | fromYaml) ($own.labels | default dict) $pod.labels | toYaml | nindent 4 }}
   {{- $annotations := $pod.annotations }}
   {{- with .config }}
     {{- $annotations = merge (dict "checksum/config" (toYaml . | sha256sum)) $annotations }}
@@ -26,8 +26,8 @@ metadata:
 spec:
   {{- /* Service links become environment variables, which Spring Boot would bind to holdfast.* settings. */}}
   enableServiceLinks: false
-  automountServiceAccountToken: {{ hasKey $own.spec "serviceAccountName" }}
-  {{- toYaml $own.spec | nindent 2 }}
+  automountServiceAccountToken: {{ dig "automountServiceAccountToken" (hasKey $own.spec "serviceAccountName") $own.spec }}
+  {{- omit $own.spec "automountServiceAccountToken" | toYaml | nindent 2 }}
   {{- range $key, $value := pick $pod "securityContext" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
   {{- if $value }}
   {{- dict $key $value | toYaml | nindent 2 }}
@@ -44,6 +44,8 @@ spec:
     - topologyKey: {{ $key }}
       whenUnsatisfiable: {{ $policy }}
       maxSkew: 1
+      {{- /* A lost zone has no running pod. If its nodes counted, no other zone could get a second one. */}}
+      nodeTaintsPolicy: Honor
       {{- if and (eq $key "topology.kubernetes.io/zone") (eq $policy "DoNotSchedule") }}
       minDomains: {{ $pod.minZones }}
       {{- end }}
@@ -53,8 +55,14 @@ spec:
         matchLabels:
           {{- include "holdfast.selector" $ | nindent 10 }}
     {{- end }}
+  {{- $tag := $image.tag | default .root.Chart.AppVersion }}
+  {{- $env := concat ($own.container.env | default list) $pod.env }}
+  {{- with .values.postgresVersion }}
+    {{- $tag = printf "%s-pg%d" $tag (int .) }}
+    {{- $env = append $env (dict "name" "REQUIRED_PG_MAJOR" "value" (int . | toString)) }}
+  {{- end }}
   containers:
-    - image: {{ .values.image | default (printf "%s/%s:%s" $image.registry .image ($image.tag | default .root.Chart.AppVersion)) | quote }}
+    - image: {{ .values.image | default (printf "%s/%s:%s" $image.registry .image $tag) | quote }}
       imagePullPolicy: {{ $image.pullPolicy }}
       terminationMessagePolicy: FallbackToLogsOnError
       securityContext:
@@ -62,7 +70,7 @@ spec:
         readOnlyRootFilesystem: true
         capabilities: {drop: [ALL]}
       {{- merge (omit $own.container "env" "volumeMounts") (pick .values "resources") | toYaml | nindent 6 }}
-      {{- with concat ($own.container.env | default list) $pod.env }}
+      {{- with $env }}
       env:
         {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -74,7 +82,9 @@ spec:
         {{- if $certificate }}
         - {name: holdfast-tls, mountPath: /etc/holdfast/tls, readOnly: true}
         {{- end }}
-        {{- concat $own.container.volumeMounts $pod.volumeMounts | toYaml | nindent 8 }}
+        {{- with concat $own.container.volumeMounts $pod.volumeMounts }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
   volumes:
     - {name: tmp, emptyDir: {}}
     {{- if .config }}
@@ -83,7 +93,9 @@ spec:
     {{- with $certificate }}
     - {name: holdfast-tls, secret: {secretName: {{ include "holdfast.fullname" $.root }}-tls-{{ . }}}}
     {{- end }}
-    {{- concat $own.volumes $pod.volumes | toYaml | nindent 4 }}
+    {{- with concat $own.volumes $pod.volumes }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
 {{- end }}
 
 {{/* Probes of the port named http. Takes a list: the chart's context and the readiness path. */}}

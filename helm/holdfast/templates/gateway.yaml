@@ -25,7 +25,8 @@ metadata:
 spec:
   {{- pick $service "type" "externalTrafficPolicy" "loadBalancerSourceRanges" | toYaml | nindent 2 }}
   selector:
-    {{- include "holdfast.selector" $gateway | nindent 4 }}
+    {{- $isSeparate := and (eq $name "postgres") $.Values.sqlGateway.enabled }}
+    {{- include "holdfast.selector" (dict "root" $ "component" ($isSeparate | ternary "sql-gateway" "gateway")) | nindent 4 }}
   ports:
     {{- toYaml . | nindent 4 }}
 {{- end }}
@@ -49,7 +50,7 @@ spec:
   behavior:
     {{- /* A new JVM is busy compiling at first, which must not cause another scale-up. */}}
     scaleUp: {stabilizationWindowSeconds: 60}
-    {{- /* Removing a gateway closes its database sessions. */}}
+    {{- /* Removing a gateway closes its WebSockets and, without sqlGateway, its database sessions. */}}
     scaleDown:
       policies:
         - {type: Pods, value: 1, periodSeconds: 120}

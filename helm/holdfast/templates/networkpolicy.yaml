@@ -30,6 +30,10 @@ spec:
 {{- $policy := .Values.networkPolicy }}
 {{- if $policy.enabled }}
 {{- $services := list "gateway" "health" "failover" "region" }}
+{{- $controlServices := without $services "gateway" }}
+{{- if .Values.sqlGateway.enabled }}
+  {{- $services = append $services "sql-gateway" }}
+{{- end }}
 {{- $agents := list }}
 {{- range $id, $_ := .Values.postgresClusters }}
   {{- $agents = append $agents (print "pg-" $id) }}
@@ -38,13 +42,16 @@ spec:
 {{- /* The Job also calls failover-service to prune the last DR plan. */}}
 {{- $failoverCallers := append $agents "declare" }}
 {{- $healthCallers := empty .Values.alerts.rules | ternary list (list "declare") }}
-{{- range $component, $callers := dict "health" $healthCallers "failover" $failoverCallers "region" (list "declare") }}
+{{- if .Values.store.backup.claim }}
+  {{- $failoverCallers = append $failoverCallers "store-backup" }}
+{{- end }}
+{{- range $component, $callers := dict "health" $healthCallers "failover" $failoverCallers "region" (append $agents "declare") }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}
 {{- end }}
 {{- if .Values.store.highlyAvailable }}
-  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store-ha" "from" (append (without $services "gateway") "store-ha") "ports" (list "http" "postgres")) }}
+  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store-ha" "from" (append $controlServices "store-ha") "ports" (list "http" "postgres")) }}
 {{- else if not .Values.store.external.url }}
-  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" (without $services "gateway") "ports" (list "postgres")) }}
+  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" $controlServices "ports" (list "postgres")) }}
 {{- end }}
 {{- range $component := $agents }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres" "preview")) }}
@@ -56,6 +63,9 @@ spec:
     - ports: [{port: http}]
       from: {{ toJson . }}
     {{- end }}
+{{- if .Values.sqlGateway.enabled }}
+{{- include "holdfast.networkPolicy" (dict "root" . "component" "sql-gateway" "from" $controlServices "ports" (list "http")) }}
+{{- end }}
     {{- with include "holdfast.listeners" . | fromYaml }}
     - ports:
         {{- range . }}

@@ -15,6 +15,11 @@ holdfast:
       timeout: {{ .values.switchoverTimeoutSeconds }}s
     backup:
       preview-port: 5433
+    {{- if .values.postgresql.discoverZones }}
+    zone:
+      id: ${ZONE}
+      url: {{ include "holdfast.serviceUrl" (dict "root" .root "component" "region") }}
+    {{- end }}
     {{- end }}
     postgres:
       {{- /* Pods on different Kubernetes nodes are in different subnets, so the default, samenet, does not match. */}}
@@ -32,6 +37,10 @@ spec:
   terminationGracePeriodSeconds: {{ add (.values.switchoverTimeoutSeconds | default 0) 45 }}
   {{- with .values.serviceAccountName }}
   serviceAccountName: {{ quote . }}
+  {{- else }}
+  serviceAccountName: {{ include "holdfast.name" . }}
+  {{- /* Agents do not use the Kubernetes API. A workload identity has a token of its own. */}}
+  automountServiceAccountToken: false
   {{- end }}
 container:
   name: postgres
@@ -42,6 +51,7 @@ container:
   {{- /* Ready means a writable primary or a streaming standby. That paces rolling updates and evictions. */}}
   {{- include "holdfast.probes" (list .root "/readiness") | nindent 2 }}
   env:
+    {{- include "holdfast.zoneEnv" . | nindent 4 }}
     - name: POD_INDEX
       valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
   volumeMounts:
@@ -75,6 +85,15 @@ volumes:
 {{- $config := mustMergeOverwrite $credentials (include "holdfast.postgres.config" $cluster | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $cluster (dict "config" $config "image" "node-agent" "template" "holdfast.postgres.pod") }}
 {{- $name := include "holdfast.name" $cluster }}
+{{- if not $values.serviceAccountName }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "holdfast.metadata" $cluster | nindent 2 }}
+  annotations:
+    {{- $values.serviceAccountAnnotations | default dict | toYaml | nindent 4 }}
+{{- end }}
 ---
 {{ include "holdfast.configMap" $cluster }}
 ---
@@ -83,7 +102,7 @@ kind: StatefulSet
 metadata:
   {{- include "holdfast.metadata" $cluster | nindent 2 }}
 spec:
-  replicas: {{ $values.replicas }}
+  replicas: {{ dig "postgresql" "hibernated" false $values | ternary 0 $values.replicas }}
   serviceName: {{ $name }}
   {{- /* No pod is ready until all agents respond and the first primary is chosen. Updates still go one pod at a time. */}}
   podManagementPolicy: Parallel

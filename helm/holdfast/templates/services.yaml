@@ -18,7 +18,7 @@ holdfast:
   health:
     observer:
       id: ${POD_NAME}
-      location: ${NODE_NAME}
+      location: {{ $values.kubernetes.region | default $values.postgresDefaults.region }}/${ZONE}
       declared: {{ .values.replicas }}
     {{- if $values.tls.enabled }}
     monitor-role:
@@ -126,10 +126,11 @@ https-{{ $index }}: {{ quote $secret }}
 {{- $values := .root.Values }}
 {{- $auth := include "holdfast.authSecret" .root }}
 {{- $delay := .values | dig "shutdownDelaySeconds" 3 | int }}
+labels: {holdfast.dev/service: {{ .component }}}
 spec:
   terminationGracePeriodSeconds: {{ add $delay 45 }}
   {{- if or (ne .component "health") $values.kubernetes.configMapImport }}
-  serviceAccountName: {{ include "holdfast.name" . }}
+  serviceAccountName: {{ include "holdfast.name" (omit . "workload") }}
   {{- end }}
 container:
   name: {{ .component }}
@@ -151,7 +152,7 @@ container:
   env:
     {{- if eq .component "health" }}
     - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-    - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+    {{- include "holdfast.zoneEnv" . | nindent 4 }}
     {{- range $name, $receiver := $values.alerts.receivers }}
     {{- $variable := print "RECEIVER_" ($name | upper | replace "-" "_") }}
     {{- with $receiver.urlSecret }}
@@ -218,9 +219,16 @@ volumes:
   {{- include "holdfast.tokenVolume" . | nindent 2 }}
 {{- end }}
 
-{{- range $component, $port := include "holdfast.ports" . | fromYaml }}
-{{- $values := get $.Values $component }}
-{{- $service := dict "root" $ "component" $component "values" $values "port" $port "certificate" $component }}
+{{- $ports := include "holdfast.ports" . | fromYaml }}
+{{- $workloads := pick .Values "gateway" "health" "failover" "region" }}
+{{- if .Values.sqlGateway.enabled }}
+  {{- $inherited := omit .Values.gateway "autoscaling" "https" | deepCopy }}
+  {{- $_ := set $workloads "sql-gateway" (mustMergeOverwrite $inherited (deepCopy .Values.sqlGateway)) }}
+{{- end }}
+{{- range $workload, $values := $workloads }}
+{{- $component := trimPrefix "sql-" $workload }}
+{{- $port := get $ports $component }}
+{{- $service := dict "root" $ "workload" $workload "component" $component "values" $values "port" $port "certificate" $component }}
 {{- $token := get (dict "gateway" "gateway" "region" "service" "failover" "service") $component }}
 {{- $_ := merge $service (dict "token" $token "extraTokens" $.Values.auth.tokens) }}
 {{- $credentials := include "holdfast.credentialsConfig" $service | fromYaml }}
@@ -251,6 +259,7 @@ spec:
       {{- include "holdfast.selector" $service | nindent 6 }}
   template:
     {{- include "holdfast.pod" $service | nindent 4 }}
+{{- if eq $workload $component }}
 ---
 apiVersion: v1
 kind: Service
@@ -264,9 +273,12 @@ spec:
   publishNotReadyAddresses: true
   {{- end }}
   selector:
-    {{- include "holdfast.selector" $service | nindent 4 }}
+    {{- /* For the gateways, this includes those for SQL, so that drains wait for them and Prometheus scrapes them. */}}
+    {{- include "holdfast.selector" (dict "root" $) | nindent 4 }}
+    holdfast.dev/service: {{ $component }}
   ports:
     - {name: http, port: {{ $port }}}
+{{- end }}
 {{- if has $component (list "region" "failover") }}
 ---
 apiVersion: v1

@@ -91,6 +91,7 @@
 {{- range $key, $component := pick .Values "gateway" "health" "failover" "region" "store" }}
   {{- include "holdfast.validateResources" (list $key $component.resources) }}
 {{- end }}
+{{- include "holdfast.validateResources" (list "sqlGateway" (mustMergeOverwrite (deepCopy .Values.gateway.resources) .Values.sqlGateway.resources)) }}
 {{- $_ := required "image.registry is required: set it to where deploy/build-images pushed the images" .Values.image.registry }}
 {{- $fullname := include "holdfast.fullname" . }}
 {{- if not (regexMatch "^[a-z][-a-z0-9]{0,39}$" $fullname) }}
@@ -218,8 +219,14 @@
     {{- end }}
   {{- end }}
   {{- $standbys := dig "failover" "synchronousStandbys" 1 $cluster.postgresql }}
-  {{- if and (ne (dig "failover" "durability" "" $cluster.postgresql) "ASYNC") (lt (int $cluster.replicas) (add $standbys 2)) }}
-    {{- fail (printf "%s.replicas must be at least postgresql.failover.synchronousStandbys + 2, or commits block whenever a pod is replaced (got %v, %v)" $key $cluster.replicas $standbys) }}
+  {{- if eq (int $cluster.replicas) 0 }}
+    {{- fail (printf "%s.replicas must be at least 1 (got 0); to stop the pods and keep the volumes, set postgresql.hibernated to true" $key) }}
+  {{- end }}
+  {{- if and $cluster.serviceAccountName $cluster.serviceAccountAnnotations }}
+    {{- fail (printf "%s.serviceAccountAnnotations applies only to the ServiceAccount that the chart creates; remove it or serviceAccountName" $key) }}
+  {{- end }}
+  {{- if and (gt (int $cluster.replicas) 1) (ne (dig "failover" "durability" "" $cluster.postgresql) "ASYNC") (lt (int $cluster.replicas) (add $standbys 2)) }}
+    {{- fail (printf "%s.replicas must be 1, or at least postgresql.failover.synchronousStandbys + 2, or commits block whenever a pod is replaced (got %v, %v)" $key $cluster.replicas $standbys) }}
   {{- end }}
   {{- include "holdfast.validateResources" (list $key $cluster.resources) }}
   {{- include "holdfast.validateBackup" (list $key $cluster) }}

@@ -32,6 +32,7 @@ container:
       get clusters/{{ $id }}
       {{- end }}
       {{- range $id, $cluster := $clusters }}
+      {{- if $cluster.postgresql.hibernated }}{{ continue }}{{ end }}
       get clusters/{{ $id }}/primary
       # The commit writes WAL and waits for the synchronous standbys, but leaves no object behind.
       {{- if not $.root.Values.tls.enabled }}

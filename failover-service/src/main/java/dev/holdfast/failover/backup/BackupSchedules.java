@@ -47,6 +47,7 @@ final class BackupSchedules implements Supplier<Map<String, OperationScheduler.S
         Map<String, OperationScheduler.Schedule> schedules = new HashMap<>();
         for (ClusterSnapshot snapshot : state.clusters().values()) {
             BackupOperations.location(snapshot.cluster())
+                    .filter(_ -> !snapshot.hibernates())
                     .ifPresent(declared -> declared.all().forEach(location -> add(location, schedules)));
         }
         return Map.copyOf(schedules);

@@ -40,8 +40,11 @@ public record FailoverSignals(
     public List<Signal> toSignals() {
         Map<String, String> cluster = Signal.labelsOf(snapshot.cluster().id());
         List<Signal> signals = new ArrayList<>();
-        signals.add(Signal.of(AlertType.FAILOVER_NOT_READY, cluster, notReady()));
-        signals.add(Signal.of(AlertType.DURABILITY_WEAKENED, cluster, weakenedDurability()));
+        // A cluster that is declared with a single node is not expected to have a standby.
+        boolean isRedundant = snapshot.nodes().size() > 1;
+        signals.add(Signal.of(AlertType.FAILOVER_NOT_READY, cluster, notReady().filter(_ -> isRedundant)));
+        signals.add(Signal.of(
+                AlertType.DURABILITY_WEAKENED, cluster, weakenedDurability().filter(_ -> isRedundant)));
         signals.add(Signal.of(AlertType.REPLICATION_SLOT_LOST, cluster, lostSlots()));
         for (Node node : snapshot.nodes()) {
             NodeObservation report = reports.get(node.id());

@@ -53,7 +53,17 @@ final class FeedState {
     Optional<RoutingState> accept(URI source, RoutingUpdate update, RoutingState appliedAtPoll) {
         RoutingState previous = position(source).state();
         RoutingState received = merge(update.snapshot() ? RoutingState.EMPTY : previous, update);
+        boolean followedEmptyStore = ignoresEmptyStore();
         positions.put(source, new Position(update.stream(), received));
+        // Only a delta proves that everything was deleted. Otherwise the store was lost, and an import will follow.
+        if (isEmpty(received)
+                && (update.snapshot() || isEmpty(previous))
+                && !applied.clusters().isEmpty()) {
+            return Optional.empty();
+        }
+        if (followedEmptyStore && !update.snapshot()) {
+            return apply(received);
+        }
         if (received.revision().isAfter(applied.revision())) {
             return apply(received);
         }
@@ -81,6 +91,17 @@ final class FeedState {
             forget(source);
         }
         return Optional.empty();
+    }
+
+    /** Returns whether the applied routes are retained although every source has a store without declarations. */
+    boolean ignoresEmptyStore() {
+        return !applied.clusters().isEmpty()
+                && !positions.isEmpty()
+                && positions.values().stream().map(Position::state).allMatch(FeedState::isEmpty);
+    }
+
+    private static boolean isEmpty(RoutingState state) {
+        return state.regions().isEmpty() && state.clusters().isEmpty();
     }
 
     private Optional<RoutingState> apply(RoutingState received) {

@@ -49,6 +49,7 @@ public final class RoutingFeedClient implements AutoCloseable {
     private final List<Consumer<RoutingState>> listeners = new CopyOnWriteArrayList<>();
     private final Set<URI> connected = ConcurrentHashMap.newKeySet();
     private volatile RoutingState state;
+    private volatile boolean ignoresEmptyStore;
     private volatile Optional<Instant> observersSilentSince = Optional.empty();
 
     // Guarded by this.
@@ -97,9 +98,9 @@ public final class RoutingFeedClient implements AutoCloseable {
         return state;
     }
 
-    /** Returns whether the gateway is following a replica that reaches the store. */
+    /** Returns whether the gateway is following a replica that reaches the store, and that store is not a lost one. */
     public boolean isConnected() {
-        return !connected.isEmpty();
+        return !connected.isEmpty() && !ignoresEmptyStore;
     }
 
     /** Returns the last heartbeat of any observer, if a replica last reported that none is running. */
@@ -193,6 +194,12 @@ public final class RoutingFeedClient implements AutoCloseable {
             return;
         }
         feed.accept(source, update, appliedAtPoll).ifPresent(this::publish);
+        if (feed.ignoresEmptyStore() && !ignoresEmptyStore) {
+            log.warn(
+                    "The store is empty; routing by revision {} until something is imported or declared",
+                    state.revision());
+        }
+        ignoresEmptyStore = feed.ignoresEmptyStore();
         // The replicas notice a change at different times, so following the latest response would flap.
         reportedSilence.compute(source, (_, _) -> update.observersSilentSince().orElse(null));
         observersSilentSince = reportedSilence.values().stream().max(Comparator.naturalOrder());

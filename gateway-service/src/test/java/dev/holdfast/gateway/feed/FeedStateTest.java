@@ -141,4 +141,31 @@ class FeedStateTest {
         assertThat(feed.accept(B, snapshot(state(5, "blog")), CURRENT)).isEmpty();
         assertThat(feed.accept(A, snapshot(state(5, "blog")), CURRENT)).contains(state(5, "blog"));
     }
+
+    @Test
+    void keepsItsRoutesWhileTheStoreIsEmpty() {
+        assertThat(feed.accept(A, snapshot(state(0)), CURRENT)).isEmpty();
+        passGracePeriod();
+        assertThat(feed.accept(B, snapshot(state(1)), CURRENT)).isEmpty();
+        assertThat(feed.accept(A, delta(state(20)), CURRENT)).isEmpty();
+        assertThat(feed.ignoresEmptyStore()).isTrue();
+
+        assertThat(feed.accept(A, snapshot(state(1000, "shop")), CURRENT)).contains(state(1000, "shop"));
+        assertThat(feed.ignoresEmptyStore()).isFalse();
+    }
+
+    @Test
+    void followsEmptyStoreFromItsFirstDeclaration() {
+        assertThat(feed.accept(A, snapshot(state(0)), CURRENT)).isEmpty();
+
+        assertThat(feed.accept(A, delta(state(1, "blog")), CURRENT)).contains(state(1, "blog"));
+    }
+
+    @Test
+    void followsDeletionOfEverything() {
+        assertThat(feed.accept(A, snapshot(CURRENT), CURRENT)).isEmpty();
+
+        var deletion = new RoutingUpdate("stream", false, state(11), Set.of(new ClusterId("shop")), Optional.empty());
+        assertThat(feed.accept(A, deletion, CURRENT)).contains(state(11));
+    }
 }

@@ -23,6 +23,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.store.ReplicaReports;
@@ -69,6 +70,22 @@ class AlertEvaluationTest {
         world.run(15);
         assertThat(world.firing()).isEmpty();
         assertThat(world.resolved()).hasSize(1);
+    }
+
+    @Test
+    void hibernationEndsTheAlertsOfTheClusterAndItsRegion() {
+        ClusterId id = new ClusterId("shop");
+        world.report(Signal.of(AlertType.BACKUP_FAILING, Signal.labelsOf(id), Optional.of("No agent responds.")));
+        fail(shop, 3600);
+        assertThat(world.firingRules()).contains(AlertType.REGION_DOWN, AlertType.BACKUP_FAILING);
+
+        world.change(change -> change.put(new Cluster(
+                id,
+                PostgresClusterSpec.DEFAULT.withHibernated(true),
+                change.cluster(id).orElseThrow().version())));
+        world.run(600);
+
+        assertThat(world.firing()).isEmpty();
     }
 
     @Test

@@ -28,6 +28,7 @@ import dev.holdfast.agent.supervision.ShutdownHandler;
 import dev.holdfast.agent.supervision.ShutdownSwitchover;
 import dev.holdfast.agent.supervision.SlotMonitor;
 import dev.holdfast.agent.supervision.StorageProbe;
+import dev.holdfast.agent.supervision.ZoneReporter;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import java.io.IOException;
@@ -57,7 +58,7 @@ import org.springframework.web.client.RestClient;
 /** Configures the agent of a PostgreSQL node. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = AgentConfiguration.HOST, havingValue = "false", matchIfMissing = true)
-@EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class})
+@EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class, ZoneSettings.class})
 @ComponentScan({
     "dev.holdfast.agent.backup",
     "dev.holdfast.agent.control",
@@ -333,6 +334,25 @@ class AgentConfiguration {
     @Bean(initMethod = "start")
     ControlLoop storageLoop(StorageProbe probe, ProblemRegistry problems) {
         return new ControlLoop("storage", STORAGE_CHECK_INTERVAL, probe::check, problems);
+    }
+
+    /** The loop is started only if it is configured. Ahead-of-time processing rules out a conditional bean. */
+    @Bean
+    ControlLoop zoneLoop(
+            AgentSettings agent,
+            ZoneSettings settings,
+            Credentials credentials,
+            ObjectProvider<RestClient.Builder> builder,
+            ProblemRegistry problems) {
+        if (settings.url().isEmpty()) {
+            return new ControlLoop("zone", Duration.ZERO, () -> {});
+        }
+        var topology = new HttpClients(builder.getObject(), CONTROL_API_TIMEOUT, credentials)
+                .newClient(ZoneReporter.TopologyApi.class, settings.url().get(), CONTROL_API_TIMEOUT);
+        var reporter = new ZoneReporter(topology, agent.cluster(), agent.node(), settings.id(), problems);
+        ControlLoop loop = new ControlLoop("zone", reporter::interval, reporter::report, problems);
+        loop.start();
+        return loop;
     }
 
     @Bean

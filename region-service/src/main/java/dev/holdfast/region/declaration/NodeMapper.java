@@ -5,8 +5,12 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Converts between nodes and their declarations. */
@@ -45,6 +49,28 @@ public final class NodeMapper {
         return health.filter(verdict -> node.synchronizedIn().isPresent() && verdict.routable())
                 .map(verdict -> node.withSynchronizedIn(Optional.of(verdict.incarnation())))
                 .orElse(node);
+    }
+
+    /** Returns whether agents, and not the declaration, determine the zones of the cluster's nodes. */
+    public static boolean discoversZones(ClusterSpec cluster) {
+        return cluster instanceof PostgresClusterSpec postgres && postgres.discoverZones();
+    }
+
+    /** Returns the declaration with the stored zone of each node that stays in its region, if zones are discovered. */
+    public static ClusterSpec keepDiscoveredZones(ClusterSpec declared, List<Node> stored) {
+        if (!discoversZones(declared)) {
+            return declared;
+        }
+        // A node can be null in the document. Validation reports that.
+        List<NodeSpec> nodes = new ArrayList<>(declared.nodes());
+        for (Node known : stored) {
+            nodes.replaceAll(node -> node != null
+                            && node.id().equals(Optional.of(known.id()))
+                            && known.region().equals(node.region())
+                    ? node.withZone(known.zone())
+                    : node);
+        }
+        return declared.withIdAndNodes(declared.id(), nodes);
     }
 
     /** Returns whether the address differs, in which case the node's verdict no longer applies. */

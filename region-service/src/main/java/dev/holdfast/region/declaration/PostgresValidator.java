@@ -117,10 +117,11 @@ public final class PostgresValidator {
                 "FENCE applies only to webhook clusters; use QUORUM or remove this field");
         int standbys = policy.synchronousStandbys();
         violations.addIf(
-                policy.durability() == Durability.QUORUM && standbys > nodes - 1,
+                policy.durability() == Durability.QUORUM && !policy.fitsNodeCount(nodes),
                 "failover.synchronousStandbys",
                 "requires " + (standbys + 1) + " nodes (the primary and " + standbys
-                        + " to acknowledge writes), but the cluster has " + nodes + "; add nodes or lower this value");
+                        + " to acknowledge writes), but the cluster has " + nodes + "; add nodes or "
+                        + (nodes == 1 ? "set failover.onStandbyLoss to DEGRADE" : "lower this value"));
     }
 
     private static void checkListeners(

@@ -89,9 +89,10 @@ public final class PrimaryValidator {
         Optional<Integer> required = cluster.cluster()
                 .spec()
                 .as(PostgresClusterSpec.class)
+                .filter(settings ->
+                        !settings.failover().fitsNodeCount(cluster.nodes().size() - 1))
                 .map(settings -> settings.failover().synchronousStandbys());
-        int standbysLeft = cluster.nodes().size() - 2;
-        if (required.isPresent() && standbysLeft < required.get()) {
+        if (required.isPresent()) {
             throw new ProblemException(
                     ProblemCode.CLUSTER_NOT_READY,
                     ("Deleting node %s would leave cluster %s with too few nodes for %d synchronous "

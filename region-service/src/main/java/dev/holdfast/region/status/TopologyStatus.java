@@ -140,6 +140,9 @@ public final class TopologyStatus {
     }
 
     private static Condition primaryReady(ClusterSnapshot cluster) {
+        if (cluster.hibernates()) {
+            return new Condition(READY, FALSE, "HIBERNATED", "The cluster is hibernated.");
+        }
         Optional<Node> primary = cluster.nodes().stream()
                 .filter(node -> cluster.roleOf(node.id()) == NodeRole.PRIMARY)
                 .findFirst();

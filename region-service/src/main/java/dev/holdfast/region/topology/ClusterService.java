@@ -107,9 +107,13 @@ final class ClusterService {
         preconditions.require("cluster " + id, existing.map(Cluster::version));
         Violations violations = new Violations();
         submitted.errors().forEach(error -> violations.add(error.field(), error.message()));
-        ClusterSpec declared = documents.keepSecrets(
-                submitted.declaration(), existing.map(cluster -> toDeclaration(cluster, List.of())), violations);
         Optional<ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
+        ClusterSpec declared = documents.keepSecrets(
+                NodeMapper.keepDiscoveredZones(
+                        submitted.declaration(),
+                        before.map(ClusterSnapshot::nodes).orElse(List.of())),
+                existing.map(cluster -> toDeclaration(cluster, List.of())),
+                violations);
         Set<NodeId> dynamicNodes =
                 dynamicNodeIds(change, id, before.map(ClusterSnapshot::nodes).orElse(List.of()));
         ClusterValidator.check(

@@ -2,11 +2,13 @@ package dev.holdfast.region.topology;
 
 import dev.holdfast.api.AdminStateRequest;
 import dev.holdfast.api.NodeView;
+import dev.holdfast.api.NodeZoneRequest;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.routing.DisabledRegions;
@@ -189,6 +191,41 @@ final class NodeService {
                 .about(node.cluster(), id)
                 .with(details));
         return toResponse(change, Optional.of(node), change.put(desired));
+    }
+
+    /** Records where a node runs. That is a fact, so it is accepted even if it violates the cluster's failure domain. */
+    ResponseEntity<?> setZone(
+            StateChange change, Preconditions preconditions, ClusterId clusterId, NodeId id, NodeZoneRequest request) {
+        Cluster cluster = ClusterService.require(change, clusterId);
+        Node node = change.node(id)
+                .filter(found -> found.cluster().equals(clusterId))
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.NODE_NOT_FOUND, "Cluster " + clusterId + " has no node " + id + "."));
+        preconditions.require("node " + id, Optional.of(node.version()));
+        Violations violations = documents.validate(request);
+        violations.throwIfAny();
+        ZoneId zone = request.zone();
+        if (zone.equals(node.zone())) {
+            return ResourceResponses.noContent();
+        }
+        if (!NodeMapper.discoversZones(cluster.spec())) {
+            violations.add(
+                    "zone",
+                    "must be the declared zone %s (got %s); correct the declaration, or set discoverZones in cluster %s"
+                            .formatted(node.zone(), zone, clusterId));
+        } else if (!change.region(node.region()).orElseThrow().zones().contains(zone)) {
+            violations.add("zone", "region " + node.region() + " has no zone " + zone + "; add it to the region");
+        }
+        violations.throwIfAny();
+        Node moved = node.withZone(zone);
+        String message = "Node " + id + " runs in zone " + zone + " instead of " + node.zone();
+        change.record(JournalEntry.of(EventType.NODE_DECLARED, Caller.current().name(), message)
+                .about(node.region())
+                .about(clusterId, id)
+                .with(describer.nodeChanges(Optional.of(node), moved)));
+        change.put(cluster);
+        change.put(moved);
+        return ResourceResponses.noContent();
     }
 
     /**

@@ -264,6 +264,8 @@ class PostgresClustersApiTest extends ApiTest {
                         "bootstrap",
                         "check",
                         "drainTimeout",
+                        "hibernated",
+                        "discoverZones",
                         "nodes");
         assertThat(spec.required("check").propertyNames())
                 .containsExactlyInAnyOrder("type", "interval", "timeout", "rise", "fall", "jitter");
@@ -343,5 +345,59 @@ class PostgresClustersApiTest extends ApiTest {
             return change.put(known.withPaused(
                     Optional.of(new ClusterPrimary.Pause("me", "upgrade", Instant.parse("2026-01-01T00:00:00Z")))));
         });
+    }
+
+    @Test
+    void keepsReportedZoneWhenTheClusterIsDeclaredAgain() {
+        String declaration = ORDERS.replace("\"listeners\"", "\"discoverZones\": true, \"listeners\"");
+        expectSuccess(put(PATH, declaration));
+
+        expectSuccess(put(PATH + "/nodes/pg-1/zone", "{\"zone\": \"b\"}"));
+        assertThat(lastEvent().toString()).contains("Node pg-1 runs in zone b instead of a");
+        var reported = revision();
+        expectSuccess(put(PATH + "/nodes/pg-1/zone", "{\"zone\": \"b\"}"));
+        expectSuccess(put(PATH, declaration));
+
+        assertThat(revision()).isEqualTo(reported);
+        assertThat(node("pg-1").zone().value()).isEqualTo("b");
+        assertThat(body(put(PATH + "/nodes/pg-1/zone", "{\"zone\": \"c\"}").exchange()))
+                .contains("region eu has no zone c");
+
+        expectSuccess(put(PATH, ORDERS));
+        assertThat(node("pg-1").zone().value()).isEqualTo("a");
+    }
+
+    @Test
+    void rejectsReportedZoneWithoutDiscoveryOrForNodeOfAnotherCluster() {
+        declareShop();
+
+        assertThat(body(put(PATH + "/nodes/pg-1/zone", "{\"zone\": \"b\"}").exchange()))
+                .contains("must be the declared zone a (got b)");
+        assertThat(put(PATH + "/nodes/shop-1/zone", "{\"zone\": \"a\"}")).hasStatus(404);
+        assertThat(node("pg-1").zone().value()).isEqualTo("a");
+    }
+
+    @Test
+    void allowsSingleNodeOnlyIfItMayCommitAlone() {
+        expectSuccess(delete("/api/v1/nodes/pg-3"));
+        assertThat(delete("/api/v1/nodes/pg-2")).hasStatus(409);
+
+        expectSuccess(patch(PATH, "{\"type\": \"POSTGRESQL\", \"failover\": {\"onStandbyLoss\": \"DEGRADE\"}}"));
+        expectSuccess(delete("/api/v1/nodes/pg-2"));
+
+        expectSuccess(patch(PATH, "{\"type\": \"POSTGRESQL\", \"drainTimeout\": \"1s\"}"));
+        assertThat(body(patch(PATH, "{\"type\": \"POSTGRESQL\", \"failover\": null}")
+                        .exchange()))
+                .contains("set failover.onStandbyLoss to DEGRADE");
+    }
+
+    @Test
+    void reportsHibernationAsTheReasonForNotBeingReady() {
+        expectSuccess(patch(PATH, "{\"type\": \"POSTGRESQL\", \"hibernated\": true}"));
+
+        assertThat(get(PATH))
+                .bodyJson()
+                .extractingPath("$.status.conditions[0].reason")
+                .isEqualTo("HIBERNATED");
     }
 }

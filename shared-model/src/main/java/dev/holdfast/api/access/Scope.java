@@ -38,8 +38,11 @@ public enum Scope {
             "PUT /api/v1/applications/*/regions/*/scale"),
     /** Calls from a gateway to the control services. */
     GATEWAY("GET /api/v1/routing-feed", "POST /api/v1/nodes/*/hints"),
-    /** Calls from the agent of a primary that is shutting down. */
-    AGENT("GET /api/v1/clusters/*/primary", "POST /api/v1/clusters/*/switchover"),
+    /** Calls from a PostgreSQL agent: the switchover before a primary shuts down, and the report of its zone. */
+    AGENT(
+            "GET /api/v1/clusters/*/primary",
+            "POST /api/v1/clusters/*/switchover",
+            "PUT /api/v1/clusters/*/nodes/*/zone"),
     /** Calls from the control services to a gateway. */
     GATEWAY_STATS("GET /api/v1/gateway/nodes/*", "GET /api/v1/gateway/clusters/*/nodes", "GET /api/v1/gateway/traffic"),
     /** Calls from failover-service to a PostgreSQL agent. */

@@ -23,7 +23,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param durability {@code QUORUM} uses synchronous replication. {@code ASYNC} can lose acknowledged writes.
  *     {@code FENCE} is for webhook clusters only. Defaults to {@code QUORUM}.
  * @param synchronousStandbys number of standbys that must flush each commit in {@code QUORUM} durability. The cluster
- *     needs at least one more node than this. Defaults to {@code 1}.
+ *     needs at least one more node than this, unless it has a single node and {@code onStandbyLoss} is {@code DEGRADE}.
+ *     Defaults to {@code 1}.
  * @param onCrash action when the primary's server exits. {@code FAIL_OVER} falls back to a restart if too few standbys
  *     are ready. Defaults to {@code FAIL_OVER}.
  * @param maximumLagOnFailover maximum WAL lag for an automatic failover in {@code ASYNC} durability, in bytes. Defaults
@@ -64,6 +65,11 @@ public record FailoverPolicy(
             Verification.NONE,
             OnStandbyLoss.WAIT,
             FailureDomain.NODE);
+
+    /** Returns whether {@code nodes} nodes can provide the synchronous standbys, or are a single node that needs none. */
+    public boolean fitsNodeCount(int nodes) {
+        return nodes > synchronousStandbys || (nodes == 1 && onStandbyLoss == OnStandbyLoss.DEGRADE);
+    }
 
     /** The durability guarantee of an acknowledged write. */
     public enum Durability {

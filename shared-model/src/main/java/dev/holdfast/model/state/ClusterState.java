@@ -227,6 +227,11 @@ public record ClusterState(
             return forwardingRoutes().findAny().isPresent() && nodes.stream().noneMatch(this::serves);
         }
 
+        /** Returns whether the cluster's servers are meant to be stopped. */
+        public boolean hibernates() {
+            return cluster.spec() instanceof PostgresClusterSpec postgres && postgres.hibernated();
+        }
+
         /** Returns whether the node takes traffic and, if any route forwards requests, has the labels of one. */
         public boolean serves(Node node) {
             return takesTraffic(node)

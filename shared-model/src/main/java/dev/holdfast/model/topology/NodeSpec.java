@@ -56,6 +56,23 @@ public record NodeSpec(
         tier = requireNonNullElse(tier, 0);
     }
 
+    public NodeSpec withZone(ZoneId newZone) {
+        return new NodeSpec(
+                id,
+                cluster,
+                region,
+                newZone,
+                address,
+                weight,
+                labels,
+                adminState,
+                agent,
+                priority,
+                nofailover,
+                spare,
+                tier);
+    }
+
     public FailoverTraits toFailoverTraits() {
         return new FailoverTraits(agent, priority, nofailover, spare, tier);
     }

@@ -53,6 +53,11 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param check health check. Defaults to a {@code POSTGRESQL} check.
  * @param drainTimeout time that a drain waits for open connections. Defaults to {@code 30s}.
  * @param publish publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default.
+ * @param hibernated whether the servers are meant to be stopped. The cluster then raises no alert, runs no scheduled
+ *     backup, and does not count toward the health of a region. Holdfast does not stop the servers. Defaults to
+ *     {@code false}.
+ * @param discoverZones whether agents report the zones of their nodes. The declared {@code zone} then applies only to a
+ *     node that is new or moves to another region. Defaults to {@code false}.
  * @param nodes all declared nodes. Declared nodes that are omitted are removed. Defaults to none.
  */
 @RecordBuilder
@@ -94,6 +99,8 @@ public record PostgresClusterSpec(
         @Valid HealthCheck check,
         @DurationMin(millis = 0) @DurationMax(hours = 24) Duration drainTimeout,
         Optional<@Valid Publication> publish,
+        Boolean hibernated,
+        Boolean discoverZones,
         @Size(max = 5000) List<@NotNull @Valid NodeSpec> nodes)
         implements ClusterSpec, PostgresClusterSpecBuilder.With {
 
@@ -137,6 +144,8 @@ public record PostgresClusterSpec(
         poolers = requireNonNullElse(poolers, List.of());
         check = requireNonNullElse(check, HealthCheck.POSTGRESQL);
         drainTimeout = requireNonNullElse(drainTimeout, DEFAULT_DRAIN_TIMEOUT);
+        hibernated = requireNonNullElse(hibernated, false);
+        discoverZones = requireNonNullElse(discoverZones, false);
         nodes = requireNonNullElse(nodes, List.of());
         // A value may be null in the document. Validation reports that later.
         parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));

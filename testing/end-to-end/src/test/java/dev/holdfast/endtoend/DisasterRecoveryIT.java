@@ -8,7 +8,9 @@ import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -186,6 +188,48 @@ class DisasterRecoveryIT {
         eventually("the gateway routes to the primary")
                 .ignoreExceptionsInstanceOf(SQLException.class)
                 .until(() -> query(quickstart.database().gateway(), timeline), timelineBefore::equals);
+    }
+
+    /** Follows docs/runbooks/store-lost.md with the script of the chart's CronJob. */
+    @Test
+    @Order(4)
+    void restoresScheduledBackupWhileTheDatabaseServes(@TempDir Path directory) throws Exception {
+        Path token = Files.writeString(directory.resolve("token"), quickstart.token());
+        Shell shell = new Shell(control.commandEnvironment());
+        String script = "deploy/images/holdfast-store-backup $HOLDFAST_SERVER " + token + " " + directory;
+        Path expired = Files.createFile(directory.resolve("20200101T000000Z-1.json.gz"));
+        Files.setLastModifiedTime(expired, FileTime.fromMillis(0));
+        shell.run(script);
+        assertThat(expired).doesNotExist();
+        String exportedPrimary = database.primaryNode();
+        database.switchover();
+        database.awaitPrimaryReplaced(exportedPrimary, TIMEOUT);
+        database.awaitHealthy(TIMEOUT);
+
+        try (WriteTraffic writers = new WriteTraffic(quickstart.database(), Duration.ofMillis(50));
+                Connection session = new Installation(
+                                quickstart.gateway(),
+                                control,
+                                quickstart.database().gateway(),
+                                quickstart.database().password())
+                        .connect()) {
+            writers.start();
+            replaceStore();
+            await("the gateway keeps its listener")
+                    .during(Duration.ofSeconds(8))
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> query(quickstart.database().gateway(), "SELECT pg_is_in_recovery()"), "f"::equals);
+            assertThat(shell.attempt(script).errors()).contains("behind the snapshot");
+
+            assertThat(shell.run("RESTORE=latest " + script)).contains("blockedClusters");
+            eventually("the primary is adopted").untilAsserted(database::acknowledgeFailovers);
+            database.awaitHealthy(TIMEOUT);
+
+            assertThat(session.isValid(10)).isTrue();
+            assertThat(writers.finish().lost()).isEmpty();
+        }
+        assertThat(control.get("/api/v1/regions/spare").has("spec")).isTrue();
+        assertThat(shell.run(script)).startsWith("Exported");
     }
 
     private JsonNode drill(String mode) throws Exception {

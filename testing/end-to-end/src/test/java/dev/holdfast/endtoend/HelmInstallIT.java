@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -378,6 +379,86 @@ class HelmInstallIT {
             assertThat(load.stop().errors())
                     .noneMatch(error -> error.scheduledAt().isAfter(rolledBack));
         }
+    }
+
+    /** Follows docs/runbooks/store-lost.md. Needs the highly available store. */
+    @Test
+    @Order(30)
+    void restoresTheStoreWhileSqlGatewaysKeepServing() throws Exception {
+        createClaim("snapshots");
+        shell.run("helm upgrade" + RELEASE + VALUES + WAIT
+                + " --reuse-values --set store.backup.claim=snapshots,sqlGateway.enabled=true,sqlGateway.replicas=1");
+        Installation installation = connect();
+        installation.awaitHealthy();
+        installation.control().put("/api/v1/regions/restored", "{\"zones\": [\"a\"]}");
+        kubectl("create job backup --from cronjob/holdfast-store-backup");
+        kubectl("wait --for condition=complete --timeout 2m job/backup");
+
+        try (Connection session = installation.connect()) {
+            kubectl("rollout restart deployment/holdfast-gateway");
+            kubectl("rollout status --timeout 3m deployment/holdfast-gateway");
+            kubectl("delete pvc,pod -l app.kubernetes.io/component=store-ha");
+            // A pod that was created while its claim was being deleted stays pending.
+            kubectl("delete pod -l app.kubernetes.io/component=store-ha");
+            kubectl("patch configmap holdfast-store-record --type merge -p '{\"data\": null}'");
+            kubectl("delete pod -l 'app.kubernetes.io/component in (region,health,failover)'");
+            await().atMost(Duration.ofMinutes(6))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .ignoreExceptions()
+                    .untilAsserted(installation.control()::exportSnapshot);
+            kubectl("rollout status --timeout 3m deployment/holdfast-failover");
+            assertThat(installation.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
+
+            kubectl("create job restore --from cronjob/holdfast-store-backup --dry-run=client -o yaml"
+                    + " | kubectl set env --local -f - RESTORE=latest -o yaml | kubectl -n " + namespace
+                    + " create -f -");
+            kubectl("wait --for condition=complete --timeout 2m job/restore");
+            await().atMost(TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .ignoreExceptions()
+                    .untilAsserted(installation.database()::acknowledgeFailovers);
+            installation.awaitHealthy();
+
+            assertThat(session.isValid(10)).isTrue();
+        }
+        assertThat(installation.control().get("/api/v1/regions/restored").has("spec"))
+                .isTrue();
+    }
+
+    /** The pod's label stands in for the one that Kubernetes 1.35 copies from the node. */
+    @Test
+    @Order(31)
+    void resizesAndHibernatesSingleNodeThatLearnsItsZone() throws Exception {
+        createClaim("data-holdfast-pg-dev-0");
+        String upgrade = "helm upgrade" + RELEASE + VALUES + WAIT + " --reuse-values";
+        String dev = " --set postgresClusters.dev.";
+        shell.run(upgrade + " --set 'regions.default.zones={default,b},postgresClusters.db.zone=default'"
+                + dev + "replicas=1" + dev + "storage.size=1Gi" + dev + "postgresql.listeners.readWrite=5434"
+                + " --set 'postgresClusters.dev.pod.labels.topology\\.kubernetes\\.io/zone=b'");
+        ControlApi control = connect().control();
+        await().atMost(TIMEOUT)
+                .until(() -> control.get("/api/v1/nodes/dev-0").at("/spec/zone").asString(), "b"::equals);
+
+        String pod = "get pod holdfast-pg-dev-0 -o jsonpath={.metadata.uid}";
+        String before = kubectl(pod);
+        assertThat(shell.attempt(upgrade + dev + "storage.size=500Mi").errors()).contains("volumes cannot shrink");
+        shell.run(upgrade + dev + "storage.size=2Gi");
+        assertThat(kubectl("get statefulset holdfast-pg-dev -o jsonpath={..storage}"))
+                .isEqualTo("2Gi");
+        assertThat(kubectl(pod)).isEqualTo(before);
+
+        shell.run(upgrade + dev + "postgresql.hibernated=true");
+        await().atMost(TIMEOUT)
+                .until(() -> kubectl("get pods -l app.kubernetes.io/component=pg-dev -o name"), String::isEmpty);
+        shell.run(upgrade + dev + "postgresql.hibernated=false");
+        assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to dev");
+    }
+
+    private void createClaim(String name) throws Exception {
+        shell.run(
+                "echo '{\"apiVersion\": \"v1\", \"kind\": \"PersistentVolumeClaim\", \"metadata\": {\"name\": \"" + name
+                        + "\"}, \"spec\": {\"accessModes\": [\"ReadWriteOnce\"], \"resources\": {\"requests\": {\"storage\": \"2Gi\"}}}}'"
+                        + " | kubectl -n " + namespace + " create -f -");
     }
 
     /** @param fault the status of every response, or {@code none} */

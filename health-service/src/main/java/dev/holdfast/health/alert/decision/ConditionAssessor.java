@@ -76,7 +76,9 @@ public final class ConditionAssessor {
             List<Signal> reported) {
         ConditionAssessor assessor = new ConditionAssessor(cluster, alerts);
         assessor.assessRegions();
-        cluster.clusters().values().forEach(assessor::assessCluster);
+        cluster.clusters().values().stream()
+                .filter(snapshot -> !snapshot.hibernates())
+                .forEach(assessor::assessCluster);
         assessor.assessControlPlane(observers, liveServices);
         reported.forEach(assessor::addReported);
         Set<AlertKey> known = assessor.signals.stream().map(AlertKey::of).collect(Collectors.toSet());
@@ -266,11 +268,15 @@ public final class ConditionAssessor {
         }
     }
 
+    /** A hibernated cluster is treated like a deleted one, so that its alerts end. */
     private boolean exists(Map<String, String> labels) {
         String node = labels.get(Signal.NODE);
         String id = labels.get(Signal.CLUSTER);
         return (node == null || nodes.containsKey(node))
-                && (id == null || cluster.clusters().containsKey(new ClusterId(id)));
+                && (id == null
+                        || Optional.ofNullable(cluster.clusters().get(new ClusterId(id)))
+                                .filter(snapshot -> !snapshot.hibernates())
+                                .isPresent());
     }
 
     private void add(AlertKey key, String summary, Set<AlertKey> possibleCauses) {
@@ -281,7 +287,7 @@ public final class ConditionAssessor {
     /** Omits nodes that an operator has disabled, nodes without a verdict, and instances that are still starting. */
     private static List<Node> monitoredNodes(ClusterSnapshot snapshot) {
         return snapshot.nodes().stream()
-                .filter(node -> node.adminState() == AdminState.ENABLED)
+                .filter(node -> node.adminState() == AdminState.ENABLED && !snapshot.hibernates())
                 .filter(node ->
                         node.releaseNumber().isEmpty() || node.synchronizedIn().isPresent())
                 .filter(node -> snapshot.healthOf(node.id())

@@ -164,7 +164,11 @@ class ScopeAuthorizationTest {
                         "GET /api/v1/applications/x/regions/x/scale",
                         "PUT /api/v1/applications/x/regions/x/scale");
             case GATEWAY -> List.of("GET /api/v1/routing-feed", "POST /api/v1/nodes/x/hints");
-            case AGENT -> List.of("GET /api/v1/clusters/x/primary", "POST /api/v1/clusters/x/switchover");
+            case AGENT ->
+                List.of(
+                        "GET /api/v1/clusters/x/primary",
+                        "POST /api/v1/clusters/x/switchover",
+                        "PUT /api/v1/clusters/x/nodes/x/zone");
             case GATEWAY_STATS ->
                 List.of(
                         "GET /api/v1/gateway/nodes/x",

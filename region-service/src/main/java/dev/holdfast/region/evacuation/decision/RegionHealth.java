@@ -189,7 +189,8 @@ public record RegionHealth(
     static boolean isExpectedToServe(ClusterSnapshot cluster, Node node) {
         return node.adminState() == AdminState.ENABLED
                 && node.synchronizedIn().isPresent()
-                && !cluster.isInactiveSpare(node);
+                && !cluster.isInactiveSpare(node)
+                && !cluster.hibernates();
     }
 
     private static Optional<Instant> downSince(Node node, ClusterSnapshot cluster, RemoteObservers observers) {
