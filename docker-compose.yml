@@ -38,6 +38,7 @@ x-holdfast: &holdfast
       &sslfactory=dev.holdfast.platform.tls.PemSocketFactory&sslrootcert=/etc/holdfast/secrets/control/ca.crt\
       &sslcert=/etc/holdfast/secrets/control/tls.crt&sslkey=/etc/holdfast/secrets/control/tls.key"
     HOLDFAST_STORE_ENCRYPTIONKEYS: $${store-encryption-keys}
+    HOLDFAST_SECRETFILES_DIRECTORY: /etc/holdfast/secrets/files
   volumes:
     - &settings ./deploy/compose/application.yaml:/opt/holdfast/config/application.yaml:ro,z
     - &secrets secrets:/etc/holdfast/secrets:ro
@@ -93,6 +94,8 @@ services:
         install -C -m 600 -- *-sha256 gateway-token ../gateway-secrets
         install -C -m 600 -- *-sha256 postgres-password ../database-secrets
         install -C -m 644 -- metrics-token ../prometheus-secrets
+        mkdir -p files
+        [ -s files/app-password ] || { openssl rand -hex 24 >files/.new && mv files/.new files/app-password; }
         generate-certificate ../authority control control
         generate-certificate ../authority store store store
         generate-certificate ../authority ../database-secrets db db-1 db-2 db-3 gateway localhost 127.0.0.1
@@ -132,6 +135,7 @@ services:
     environment:
       HOLDFAST_STORE_URL: *store-url
       HOLDFAST_STORE_ENCRYPTIONKEYS: $${store-encryption-keys}
+      HOLDFAST_SECRETFILES_DIRECTORY: /etc/holdfast/secrets/files
       # Adds the profile's Alertmanager as a receiver. The option --profile does not set this variable.
       SPRING_PROFILES_ACTIVE: ${COMPOSE_PROFILES:+monitoring}
     build:

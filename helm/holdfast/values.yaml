@@ -44,6 +44,8 @@ tls:
   # With helm: increase this by 1 to replace the certificates and their authority, without restarting a pod.
   # Certificates are valid for five years.
   revision: 1
+  # With helm: an existing Secret with the tls.crt and tls.key of the authority. If empty, the chart generates one.
+  authoritySecret: ""
   # With helm: more certificate authorities to trust, in PEM format, such as that of agents on virtual machines.
   extraAuthorities: ""
   # With cert-manager or external: the issuer's certificate authorities in PEM format, for the Secrets of applications.
@@ -52,6 +54,18 @@ tls:
   controlHosts: []
   # The same for the Service of the PostgreSQL listeners, for clients that use sslmode=verify-full.
   postgresHosts: []
+
+# The releases of an installation that spans Kubernetes clusters, by the ID of their region. All releases have the same
+# name and values, except for `site`. See values-sites.yaml and docs/guides/several-kubernetes-clusters.md.
+#   west:
+#     domain: west.example.com     # The other sites reach its Service NAME as NAME.DOMAIN.
+#     service: {type: ClusterIP}   # Of those Services. Also takes annotations and loadBalancerSourceRanges.
+#     witness: false               # A witness is not a region, and runs only observers and its part of the store.
+#     observers: 1                 # Default: health.replicas.
+#     keepNodeIds: false           # For the release that existed before the other sites.
+sites: {}
+# The key of `sites` that this release is.
+site: ""
 
 # Regions by ID, each as the body of PUT /api/v1/regions/{id}. Set `default: null` to omit this one.
 regions:
@@ -95,7 +109,10 @@ alerts:
 postgresDefaults:
   # 1 for development, without failover. Otherwise, with quorum durability, at least the number of synchronous standbys
   # plus two. To stop all pods and keep their volumes, set postgresql.hibernated.
+  # With `sites`, this is the number in each region.
   replicas: 3
+  # With `sites`: `replicas`, `zone` and `nodes` for one site, such as {east: {replicas: 1}}.
+  sites: {}
   # Where the nodes are declared to be. Scheduling is controlled by `pod`.
   region: default
   # If this and the zones in `nodes` are empty, and the region has several zones, each node reports the zone of its pod.
@@ -118,6 +135,7 @@ postgresDefaults:
   #     extensions: [pg_trgm]
   #     namespaces: [shop]      # Existing namespaces that get a copy of the Secret.
   #     passwordRevision: 1     # Change it to generate a new password.
+  #     passwordSecret: {name: shop, key: password}    # An existing password to use instead.
   applications: {}
   # An existing ReadWriteMany claim that user 10001 can write to. Every pod mounts it at
   # postgresql.backup.repository.directory.
@@ -177,7 +195,15 @@ store:
   # See docs/guides/highly-available-store.md.
   highlyAvailable: false
   # With highlyAvailable: the {region, zone} of each of the three pods, for readiness reports. Empty if unknown.
+  # With `sites`, each region is the site that runs the node.
   nodes: []
+  # With highlyAvailable and `sites`: the etcd members next to the nodes, which hold the store's primary record.
+  etcd:
+    image: quay.io/coreos/etcd:v3.5.21
+    resources:
+      requests: {cpu: 100m, memory: 64Mi}
+      limits: {memory: 256Mi}
+    pod: {}
   # With highlyAvailable: the application.yaml of the agents.
   config: {}
   # As in postgresDefaults.
@@ -306,6 +332,8 @@ networkPolicy:
   controlFrom: [{podSelector: {}}]
   postgresFrom: [{podSelector: {}}]
   metricsFrom: []
+  # With `sites`: where the pods of all sites connect from, also through this site's own advertised addresses.
+  sitesFrom: []
 
 # Needs the Prometheus Operator.
 serviceMonitor:

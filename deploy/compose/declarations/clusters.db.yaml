@@ -3,6 +3,10 @@ id: db
 spec:
   type: POSTGRESQL
   listeners: {readWrite: 6432, readOnly: 6433}
+  roles:
+    app: {password: "secret-file:app-password"}
+  databases:
+    app: {owner: app}
   # Without a schedule: a full backup on Sundays and a differential backup on other days.
   backup:
     repository: {directory: /var/lib/holdfast-backups}

@@ -51,6 +51,12 @@ Adds an application's role and database to a cluster's declaration, and renders 
   {{- if eq (dig "metadata" "annotations" "holdfast.dev/password-revision" $revision $existing) $revision }}
     {{- $password = dig "data" "password" "" $existing | b64dec | default $password }}
   {{- end }}
+  {{- with $application.passwordSecret }}
+    {{- $password = dig "data" .key "" (lookup "v1" "Secret" $root.Release.Namespace .name) | b64dec | trimSuffix "\n" }}
+    {{- if not $password }}
+      {{- fail (printf "postgresClusters.%s.applications.%s.passwordSecret must name a readable Secret and its key (got %s, %s)" $id $name .name .key) }}
+    {{- end }}
+  {{- end }}
   {{- $listeners := $cluster.postgresql.listeners | default dict }}
   {{- $data := dict "host" $host "port" (toString (int $listeners.readWrite)) "database" $application.database "username" $name "password" $password }}
   {{- $options := list }}

@@ -69,13 +69,13 @@ labels:
 {{ .Values.auth.existingSecret | default (print (include "holdfast.fullname" .) "-store-keys") }}
 {{- end }}
 
-{{/* postgresClusters with their defaults, and with the name of the password's Secret as `secret`. */}}
+{{/* postgresClusters with their defaults and topology, and the name of the password's Secret as `secret`. */}}
 {{- define "holdfast.postgresClusters" -}}
 {{- $clusters := dict }}
-{{- range $id, $values := .Values.postgresClusters }}
+{{- range $id, $values := include "holdfast.isWitness" . | empty | ternary .Values.postgresClusters dict }}
   {{- $cluster := mustMergeOverwrite (deepCopy $.Values.postgresDefaults) (deepCopy $values) }}
   {{- $_ := set $cluster "backupSecrets" ($cluster.backupSecrets | default dict) }}
-  {{- include "holdfast.completeTopology" (list $ $cluster) }}
+  {{- include "holdfast.completeTopology" (list $ $id $cluster) }}
   {{- $generated := printf "%s-pg-%s" (include "holdfast.fullname" $) $id }}
   {{- $_ := set $clusters $id (set $cluster "secret" ($cluster.existingSecret | default $generated)) }}
 {{- end }}
@@ -86,18 +86,16 @@ labels:
 {{- define "holdfast.agentSets" -}}
 {{- $sets := dict }}
 {{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
-  {{- $_ := set $sets (print "pg-" $id) (merge $cluster (dict "id" $id "nodePrefix" $id "passwordKey" "postgres-password")) }}
+  {{- $_ := set $sets (print "pg-" $id) (merge $cluster (dict "id" $id "passwordKey" "postgres-password")) }}
 {{- end }}
-{{- if .Values.store.highlyAvailable }}
+{{- if and .Values.store.highlyAvailable (or (not .Values.sites) (include "holdfast.isStoreSite" .)) }}
   {{- $store := dict "id" "holdfast-store" "nodePrefix" "store" "replicas" 3 "secret" (include "holdfast.authSecret" .) "passwordKey" "store-password" }}
+  {{- if .Values.sites }}
+    {{- $_ := set (set $store "replicas" 1) "nodePrefix" (print "store-" .Values.site) }}
+  {{- end }}
   {{- $_ := set $sets "store-ha" (merge $store (deepCopy .Values.store)) }}
 {{- end }}
 {{- toYaml $sets }}
-{{- end }}
-
-{{/* The host name of a node of the highly available store. Takes a list: the chart's context and the ordinal. */}}
-{{- define "holdfast.storeHost" -}}
-{{ include "holdfast.fullname" (first .) }}-store-ha-{{ last . }}.{{ (first .).Release.Namespace }}.svc
 {{- end }}
 
 {{/* The gateway's PostgreSQL ports, as a map from the key in the values to the port. */}}

@@ -14,10 +14,22 @@
 {{- range list "region" "failover" }}
   {{- $_ := set $hosts . (list (print $fullname "-" . "-pods" $domain) (print $fullname "-" . $domain)) }}
 {{- end }}
+{{- if .Values.sites }}
+  {{- $advertised := include "holdfast.serviceHosts" (list . .Values.site) | fromYaml }}
+  {{- /* etcd admits only clients with this name. */}}
+  {{- $_ := set $hosts "failover" (append $hosts.failover (print $fullname "-failover")) }}
+  {{- range $component, $names := $advertised }}
+    {{- $_ := set $advertised $component (concat (get $hosts $component) $names | uniq) }}
+  {{- end }}
+  {{- $hosts = $advertised }}
+{{- end }}
+{{- if include "holdfast.isStoreSite" . }}
+  {{- $_ := set $hosts "etcd" (list (include "holdfast.host" (list . .Values.site "etcd-0"))) }}
+{{- end }}
 {{- range $component, $cluster := include "holdfast.agentSets" . | fromYaml }}
   {{- $nodes := list }}
   {{- range until (int $cluster.replicas) }}
-    {{- $nodes = append $nodes (printf "%s-%s-%d%s" $fullname $component . $domain) }}
+    {{- $nodes = append $nodes (include "holdfast.host" (list $ $.Values.site (printf "%s-%d" $component .))) }}
   {{- end }}
   {{- if ne $component "store-ha" }}
     {{- /* The gateway relays TLS, so clients verify the node's certificate against the name of the listeners' Service. */}}
@@ -40,7 +52,14 @@
 {{- if and .Values.tls.enabled (ne .Values.tls.issuer "external") }}
 {{- $revision := int .Values.tls.revision }}
 {{- $authorities := dict }}
-{{- if eq .Values.tls.issuer "helm" }}
+{{- if .Values.tls.authoritySecret }}
+  {{- $authority := (lookup "v1" "Secret" .Release.Namespace .Values.tls.authoritySecret).data | default dict }}
+  {{- if not (and (get $authority "tls.crt") (get $authority "tls.key")) }}
+    {{- fail (printf "tls.authoritySecret must name a readable Secret with tls.crt and tls.key (got %s)" .Values.tls.authoritySecret) }}
+  {{- end }}
+  {{- $authorities = dict (print $revision ".crt") (get $authority "tls.crt") (print $revision ".key") (get $authority "tls.key") }}
+  {{- $trusted = print (get $authority "tls.crt" | b64dec | trim) "\n" (.Values.tls.extraAuthorities | default "") }}
+{{- else if eq .Values.tls.issuer "helm" }}
   {{- /*
   Every process trusts the previous, the current and the next authority. Pods can therefore load the certificates of
   the next revision in any order.
@@ -104,7 +123,7 @@ spec:
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
 {{- else }}
 {{- $issuer := get $authorities (print $revision ".crt") }}
-{{- $checksum := list $issuer $hosts | toJson | sha256sum }}
+{{- $checksum := list $issuer $revision $hosts | toJson | sha256sum }}
 {{- $existing := lookup "v1" "Secret" $.Release.Namespace $name }}
 {{- $data := pick ($existing.data | default dict) "tls.crt" "tls.key" }}
 {{- if ne (dig "metadata" "annotations" "checksum/certificate" "" $existing) $checksum }}

@@ -14,7 +14,13 @@ container:
     - apply
     - --filename=/declarations
     - --expand-env=DECLARED_SECRET_
+    {{- if .root.Values.sites }}
+    {{- /* All sites declare the same resources, so that any of them can apply a change while another is lost. */}}
+    - --owner=helm/sites
+    - --take-ownership
+    {{- else }}
     - --owner=helm/{{ .root.Release.Namespace }}/{{ .root.Release.Name }}
+    {{- end }}
     - --prune
     - --wait
     {{- /* Helm's own --timeout is the limit. A first backup can take hours. */}}
@@ -46,6 +52,7 @@ volumes:
       items: [{key: admin-token, path: admin-token}]
 {{- end }}
 
+{{- if not (include "holdfast.isWitness" .) }}
 {{- $clusters := deepCopy .Values.clusters }}
 {{- $secrets := list }}
 {{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
@@ -76,18 +83,9 @@ volumes:
     {{- $arguments := dict "postgresql" $values.postgresql "applications" $applications "name" $name }}
     {{- include "holdfast.declareApplication" (set $arguments "password" (printf "${%s}" $variable)) }}
   {{- end }}
-  {{- $nodes := list }}
-  {{- range $ordinal := until (int $values.replicas) }}
-    {{- $host := printf "%s-pg-%s-%d.%s.svc" (include "holdfast.fullname" $) $id $ordinal $.Release.Namespace }}
-    {{- $node := dict "id" (printf "%s-%d" $id $ordinal) "address" (print $host ":5432") "agent" (print $host ":9401") }}
-    {{- if lt $ordinal (len $values.nodes) }}
-      {{- $node = merge (index $values.nodes $ordinal) $node }}
-    {{- end }}
-    {{- $nodes = append $nodes (merge $node (pick $values "region" "zone")) }}
-  {{- end }}
   {{- $cluster := deepCopy $values.postgresql }}
   {{- $_ := set $cluster "type" "POSTGRESQL" }}
-  {{- $_ := set $cluster "nodes" $nodes }}
+  {{- $_ := set $cluster "nodes" $values.members }}
   {{- $_ := set $cluster "hba" ($values.hba | default list) }}
   {{- with $values.check }}
     {{- $_ := set $cluster "check" (merge . (dict "type" "POSTGRESQL")) }}
@@ -125,3 +123,4 @@ spec:
         onExitCodes: {operator: In, values: [2, 3, 7, 8]}
   template:
     {{- include "holdfast.pod" $job | nindent 4 }}
+{{- end }}

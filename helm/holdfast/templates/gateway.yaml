@@ -1,4 +1,5 @@
 {{- /* The Services that clients use, and the autoscaler. The gateway's Deployment is in services.yaml. */}}
+{{- if not (include "holdfast.isWitness" .) }}
 {{- $gateway := dict "root" . "component" "gateway" }}
 {{- $values := .Values.gateway }}
 {{- $scheme := include "holdfast.scheme" . }}
@@ -54,4 +55,5 @@ spec:
     scaleDown:
       policies:
         - {type: Pods, value: 1, periodSeconds: 120}
+{{- end }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- if not (include "holdfast.isWitness" .) }}
 {{- range $service, $ingress := dict "gateway" .Values.ingress.traffic "control" .Values.ingress.control }}
 {{- if $ingress.enabled }}
 ---
@@ -30,5 +31,6 @@ spec:
                 name: {{ include "holdfast.fullname" $ }}-{{ $service }}
                 port: {name: {{ eq $service "gateway" | ternary "traffic" (include "holdfast.scheme" $) }}}
     {{- end }}
+{{- end }}
 {{- end }}
 {{- end }}

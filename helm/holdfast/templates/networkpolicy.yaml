@@ -21,6 +21,9 @@ spec:
               {{- include "holdfast.selector" (pick . "root") | nindent 14 }}
             matchExpressions:
               - {key: app.kubernetes.io/component, operator: In, values: {{ toJson .from }}}
+        {{- range .root.Values.networkPolicy.sitesFrom }}
+        - {{ toJson . }}
+        {{- end }}
     {{- if and (has "http" .ports) .root.Values.networkPolicy.metricsFrom }}
     - ports: [{port: http}]
       from: {{ toJson .root.Values.networkPolicy.metricsFrom }}
@@ -52,6 +55,9 @@ spec:
   {{- include "holdfast.networkPolicy" (dict "root" . "component" "store-ha" "from" (append $controlServices "store-ha") "ports" (list "http" "postgres")) }}
 {{- else if not .Values.store.external.url }}
   {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" $controlServices "ports" (list "postgres")) }}
+{{- end }}
+{{- if include "holdfast.isStoreSite" . }}
+  {{- include "holdfast.networkPolicy" (dict "root" . "component" "etcd" "from" (list "failover") "ports" (list "client" "peer")) }}
 {{- end }}
 {{- range $component := $agents }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres" "preview")) }}

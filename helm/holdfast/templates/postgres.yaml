@@ -51,9 +51,7 @@ container:
   {{- /* Ready means a writable primary or a streaming standby. That paces rolling updates and evictions. */}}
   {{- include "holdfast.probes" (list .root "/readiness") | nindent 2 }}
   env:
-    {{- include "holdfast.zoneEnv" . | nindent 4 }}
-    - name: POD_INDEX
-      valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
+    {{- include "holdfast.placementEnv" . | nindent 4 }}
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: shared-memory, mountPath: /dev/shm}
@@ -125,21 +123,9 @@ spec:
     {{- include "holdfast.selector" $cluster | nindent 4 }}
   ports:
     - {name: http, port: 9401}
-{{- /* One Service per pod gives each node an address that outlives the pod, so no DNS cache can be stale (ADR 38). */}}
 {{- range until (int $values.replicas) }}
----
-apiVersion: v1
-kind: Service
-metadata:
-  {{- include "holdfast.metadata" (dict "root" $ "component" $cluster.component "suffix" (toString .)) | nindent 2 }}
-spec:
-  publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: {{ $name }}-{{ . }}
-  ports:
-    - {name: postgres, port: 5432}
-    - {name: preview, port: 5433}
-    - {name: http, port: 9401}
+{{- $ports := dict "postgres" 5432 "preview" 5433 "http" 9401 }}
+{{- include "holdfast.advertisedService" (dict "root" $ "component" $component "suffix" (toString .) "ports" $ports) }}
 {{- end }}
 {{- include "holdfast.disruptionBudget" $cluster }}
 {{- end }}

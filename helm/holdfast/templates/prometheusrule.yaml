@@ -8,7 +8,9 @@
   {{- $rules := list }}
   {{- range .rules }}
     {{- $unknown = without $unknown .alert }}
-    {{- if not (has .alert $values.disabledAlerts) }}
+    {{- /* A witness lacks most services on purpose. */}}
+    {{- $isExpected := and (include "holdfast.isWitness" $) (contains "absent(up" .expr) }}
+    {{- if not (or $isExpected (has .alert $values.disabledAlerts)) }}
       {{- $_ := set . "expr" (regexReplaceAll `(\w)\{` .expr $matcher) }}
       {{- /* An AlertmanagerConfig matches only alerts that have its namespace, which aggregations drop. */}}
       {{- $_ := set . "labels" (merge dict ($values.alertLabels | default dict) .labels (dict "namespace" $.Release.Namespace)) }}

@@ -20,12 +20,14 @@ metadata:
 {{- end }}
 
 {{- $kubernetes := .Values.kubernetes }}
-{{- $accounts := list "gateway" "failover" "region" }}
+{{- $accounts := include "holdfast.isWitness" . | empty | ternary (list "gateway" "failover" "region") list }}
+{{- if not .Values.sites }}
 {{- include "holdfast.role" (dict "root" . "component" "discovery" "accounts" $accounts) }}
 rules:
   - {apiGroups: [""], resources: [services, endpoints], verbs: [get, list, watch]}
+{{- end }}
 
-{{- if .Values.store.highlyAvailable }}
+{{- if and .Values.store.highlyAvailable (not .Values.sites) }}
 {{- $record := dict "root" . "component" "store-record" "accounts" (list "failover") }}
 {{- include "holdfast.role" $record }}
 rules:

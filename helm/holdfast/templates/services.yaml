@@ -17,9 +17,9 @@ holdfast:
   {{- if eq .component "health" }}
   health:
     observer:
-      id: ${POD_NAME}
-      location: {{ $values.kubernetes.region | default $values.postgresDefaults.region }}/${ZONE}
-      declared: {{ .values.replicas }}
+      id: {{ if $values.site }}{{ $values.site }}-${POD_INDEX}{{ else }}${POD_NAME}{{ end }}
+      location: {{ coalesce $values.site $values.kubernetes.region $values.postgresDefaults.region }}/${ZONE}
+      declared: {{ include "holdfast.observers" .root }}
     {{- if $values.tls.enabled }}
     monitor-role:
       {{- include "holdfast.certificateFiles" . | nindent 6 }}
@@ -40,6 +40,9 @@ holdfast:
         {{- end }}
       {{- end }}
     {{- end }}
+  {{- else if $values.sites }}
+  services:
+    {{- include "holdfast.siteServices" .root | nindent 4 }}
   {{- else }}
   discovery:
     type: kubernetes
@@ -54,8 +57,13 @@ holdfast:
     shutdown-delay: {{ int .values.shutdownDelaySeconds }}s
     access-log:
       enabled: {{ .values.accessLog.enabled }}
+    {{- with $values.site }}
+    {{- $zones := dig . "zones" list $values.regions }}
+    region: {{ quote . }}
+    zone: {{ eq (len $zones) 1 | ternary (first $zones) "unknown" | quote }}
+    {{- end }}
   {{- end }}
-  {{- if and (eq .component "failover") $values.tls.enabled }}
+  {{- if and (has .component (list "failover" "region")) $values.tls.enabled }}
   tls:
     agent-common-names: [{{ print $fullname "-tls-pg-{cluster}" | quote }}]
   {{- end }}
@@ -66,17 +74,18 @@ holdfast:
   {{- end }}
   {{- if and (eq .component "failover") $values.store.highlyAvailable }}
   store-cluster:
-    kubernetes: {namespace: {{ quote $namespace }}, config-map: {{ $fullname }}-store-record}
-    nodes:
-      {{- range $ordinal := until 3 }}
-      {{- $host := include "holdfast.storeHost" (list $.root $ordinal) }}
-      - id: store-{{ $ordinal }}
-        address: {{ $host }}:5432
-        agent: {{ $host }}:9401
-        {{- with $values.store.nodes }}
-        {{- index . $ordinal | toYaml | nindent 8 }}
+    {{- if $values.sites }}
+    etcd:
+      ssl-bundle: internal
+      endpoints:
+        {{- range $values.store.nodes }}
+        - https://{{ include "holdfast.host" (list $.root .region "etcd-0") }}:2379
         {{- end }}
-      {{- end }}
+    {{- else }}
+    kubernetes: {namespace: {{ quote $namespace }}, config-map: {{ $fullname }}-store-record}
+    {{- end }}
+    nodes:
+      {{- include "holdfast.storeNodes" .root | nindent 6 }}
   {{- end }}
   {{- if and (eq .component "region") $values.kubernetes.region }}
   region:
@@ -152,7 +161,7 @@ container:
   env:
     {{- if eq .component "health" }}
     - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-    {{- include "holdfast.zoneEnv" . | nindent 4 }}
+    {{- include "holdfast.placementEnv" . | nindent 4 }}
     {{- range $name, $receiver := $values.alerts.receivers }}
     {{- $variable := print "RECEIVER_" ($name | upper | replace "-" "_") }}
     {{- with $receiver.urlSecret }}
@@ -173,7 +182,7 @@ container:
     {{- else }}
     - name: HOLDFAST_STORE_URL
       {{- if $values.store.highlyAvailable }}
-      value: jdbc:postgresql://{{ range until 3 }}{{ if . }},{{ end }}{{ include "holdfast.storeHost" (list $.root .) }}:5432{{ end }}/postgres{{ include "holdfast.storeUrlQuery" .root }}
+      value: jdbc:postgresql://{{ range $index, $node := include "holdfast.storeNodes" .root | fromYamlArray }}{{ if $index }},{{ end }}{{ $node.address }}{{ end }}/postgres{{ include "holdfast.storeUrlQuery" .root }}
       {{- else }}
       value: jdbc:postgresql://{{ include "holdfast.fullname" .root }}-store:5432/holdfast{{ include "holdfast.storeUrlQuery" .root }}
       {{- end }}
@@ -225,6 +234,10 @@ volumes:
   {{- $inherited := omit .Values.gateway "autoscaling" "https" | deepCopy }}
   {{- $_ := set $workloads "sql-gateway" (mustMergeOverwrite $inherited (deepCopy .Values.sqlGateway)) }}
 {{- end }}
+{{- $_ := set $workloads "health" (set (deepCopy .Values.health) "replicas" (include "holdfast.siteObservers" (list . .Values.site))) }}
+{{- if include "holdfast.isWitness" . }}
+  {{- $workloads = pick $workloads "health" }}
+{{- end }}
 {{- range $workload, $values := $workloads }}
 {{- $component := trimPrefix "sql-" $workload }}
 {{- $port := get $ports $component }}
@@ -239,16 +252,17 @@ volumes:
 {{ include "holdfast.configMap" $service }}
 ---
 apiVersion: apps/v1
-{{- /* An observer needs the same ID after each restart. */}}
-kind: {{ eq $component "health" | ternary "StatefulSet" "Deployment" }}
+{{- /* An observer needs the same ID after each restart, and a gateway that other sites call needs the same address. */}}
+{{- $isStateful := or (eq $component "health") (and (eq $component "gateway") (not (empty $.Values.sites))) }}
+kind: {{ $isStateful | ternary "StatefulSet" "Deployment" }}
 metadata:
   {{- include "holdfast.metadata" $service | nindent 2 }}
 spec:
   {{- if not (dig "autoscaling" "enabled" false $values) }}
   replicas: {{ $values.replicas }}
   {{- end }}
-  {{- if eq $component "health" }}
-  serviceName: {{ include "holdfast.name" $service }}-pods
+  {{- if $isStateful }}
+  serviceName: {{ include "holdfast.name" (omit $service "workload") }}-pods
   podManagementPolicy: Parallel
   {{- else }}
   strategy:
@@ -279,17 +293,15 @@ spec:
   ports:
     - {name: http, port: {{ $port }}}
 {{- end }}
-{{- if has $component (list "region" "failover") }}
----
-apiVersion: v1
-kind: Service
-metadata:
-  {{- include "holdfast.metadata" $service | nindent 2 }}
-spec:
-  selector:
-    {{- include "holdfast.selector" $service | nindent 4 }}
-  ports:
-    - {name: http, port: {{ $port }}}
+{{- $advertised := merge (pick $service "root" "workload" "component") (dict "ports" (dict "http" $port)) }}
+{{- if not $isStateful }}
+{{- if ne $component "gateway" }}
+{{- include "holdfast.advertisedService" $advertised }}
+{{- end }}
+{{- else if $.Values.sites }}
+{{- range until (int $values.replicas) }}
+{{- include "holdfast.advertisedService" (set $advertised "suffix" (toString .)) }}
+{{- end }}
 {{- end }}
 {{- include "holdfast.disruptionBudget" $service }}
 {{- end }}

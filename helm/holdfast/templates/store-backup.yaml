@@ -23,7 +23,7 @@ volumes:
       items: [{key: admin-token, path: admin-token}]
 {{- end }}
 
-{{- if .Values.store.backup.claim }}
+{{- if and .Values.store.backup.claim (not (include "holdfast.isWitness" .)) }}
 {{- $job := dict "root" . "component" "store-backup" "values" dict "certificate" "client" "image" "node-agent" "template" "holdfast.storeBackup.pod" }}
 {{- $name := include "holdfast.name" $job }}
 {{- if gt (len $name) 52 }}

@@ -26,7 +26,9 @@ volumes:
       items: [{key: store-password, path: store-password}]
 {{- end }}
 
-{{- if .Values.store.highlyAvailable }}
+{{- if .Values.sites }}
+{{- /* The store is external, or is in postgres.yaml and etcd.yaml. */}}
+{{- else if .Values.store.highlyAvailable }}
 {{- /*
 The primary record of the nodes in postgres.yaml. failover-service writes the data, so upgrades and rollbacks leave it
 alone. After a reinstallation, the existing primary is adopted.

@@ -97,8 +97,12 @@
 {{- if not (regexMatch "^[a-z][-a-z0-9]{0,39}$" $fullname) }}
   {{- fail (printf "the name prefix must be a DNS label of at most 40 characters that starts with a letter (got %q); set fullnameOverride" $fullname) }}
 {{- end }}
-{{- if eq (mod .Values.health.replicas 2) 0 }}
-  {{- fail (printf "health.replicas must be odd, so that observers can form a majority (got %v)" .Values.health.replicas) }}
+{{- if or .Values.site .Values.sites }}
+  {{- include "holdfast.validateSites" . }}
+{{- end }}
+{{- if eq (mod (include "holdfast.observers" .) 2) 0 }}
+  {{- $key := empty .Values.sites | ternary "health.replicas" "the sum of health.replicas, or sites.ID.observers, over all sites" }}
+  {{- fail (printf "%s must be odd, so that observers can form a majority (got %s)" $key (include "holdfast.observers" .)) }}
 {{- end }}
 {{- with .Values.gateway.autoscaling }}
   {{- if gt (int .minReplicas) (int .maxReplicas) }}
@@ -116,7 +120,9 @@
     {{- fail (printf "store.nodes requires store.highlyAvailable and must have 3 entries (got %d)" (len .nodes)) }}
   {{- end }}
   {{- range $index, $node := .nodes }}
-    {{- include "holdfast.validateLocality" (list $ (printf "store.nodes[%d]" $index) $node) }}
+    {{- if not (dig $node.region "witness" false $.Values.sites) }}
+      {{- include "holdfast.validateLocality" (list $ (printf "store.nodes[%d]" $index) $node) }}
+    {{- end }}
   {{- end }}
   {{- /* Only an external store has this variable. */}}
   {{- if and .highlyAvailable (lookup "apps/v1" "Deployment" $.Release.Namespace (print $fullname "-failover") | toJson | contains "HOLDFAST_STORE_USERNAME") }}
@@ -136,6 +142,9 @@
   {{- end }}
   {{- if ne (eq .issuer "cert-manager") (not (empty .issuerRef)) }}
     {{- fail "tls.issuerRef must be set if, and only if, tls.issuer is cert-manager" }}
+  {{- end }}
+  {{- if and .authoritySecret (ne .issuer "helm") }}
+    {{- fail (printf "tls.authoritySecret requires tls.issuer helm (got %s)" .issuer) }}
   {{- end }}
   {{- if and .extraAuthorities (ne .issuer "helm") }}
     {{- fail (printf "tls.extraAuthorities requires tls.issuer helm (got %s); add them to ca.crt in the Secrets instead" .issuer) }}
@@ -219,27 +228,37 @@
     {{- end }}
   {{- end }}
   {{- $standbys := dig "failover" "synchronousStandbys" 1 $cluster.postgresql }}
-  {{- if eq (int $cluster.replicas) 0 }}
+  {{- $size := len $cluster.members }}
+  {{- if eq $size 0 }}
     {{- fail (printf "%s.replicas must be at least 1 (got 0); to stop the pods and keep the volumes, set postgresql.hibernated to true" $key) }}
   {{- end }}
   {{- if and $cluster.serviceAccountName $cluster.serviceAccountAnnotations }}
     {{- fail (printf "%s.serviceAccountAnnotations applies only to the ServiceAccount that the chart creates; remove it or serviceAccountName" $key) }}
   {{- end }}
-  {{- if and (gt (int $cluster.replicas) 1) (ne (dig "failover" "durability" "" $cluster.postgresql) "ASYNC") (lt (int $cluster.replicas) (add $standbys 2)) }}
-    {{- fail (printf "%s.replicas must be 1, or at least postgresql.failover.synchronousStandbys + 2, or commits block whenever a pod is replaced (got %v, %v)" $key $cluster.replicas $standbys) }}
+  {{- if and (gt $size 1) (ne (dig "failover" "durability" "" $cluster.postgresql) "ASYNC") (lt $size (add $standbys 2)) }}
+    {{- fail (printf "%s.replicas must be 1, or at least postgresql.failover.synchronousStandbys + 2, or commits block whenever a pod is replaced (got %v, %v)" $key $size $standbys) }}
   {{- end }}
   {{- include "holdfast.validateResources" (list $key $cluster.resources) }}
   {{- include "holdfast.validateBackup" (list $key $cluster) }}
   {{- include "holdfast.validateApplications" (dict "root" $ "id" $id "values" $cluster "secrets" $applicationSecrets) }}
   {{- include "holdfast.validateNoPoolerSecrets" (list $key $cluster (printf "use %s.poolerSecrets" $key)) }}
-  {{- if gt (len $cluster.nodes) (int $cluster.replicas) }}
-    {{- fail (printf "%s.nodes must not have more entries than replicas (got %d, %v)" $key (len $cluster.nodes) $cluster.replicas) }}
+  {{- range $site, $_ := $cluster.sites }}
+    {{- if not (and $.Values.sites (hasKey $cluster.parts $site)) }}
+      {{- fail (printf "%s.sites.%s must be a key of sites that is not a witness" $key $site) }}
+    {{- end }}
   {{- end }}
-  {{- if lt (len $cluster.nodes) (int $cluster.replicas) }}
-    {{- include "holdfast.validateLocality" (list $ $key $cluster) }}
-  {{- end }}
-  {{- range $index, $node := $cluster.nodes }}
-    {{- include "holdfast.validateLocality" (list $ (printf "%s.nodes[%d]" $key $index) (merge $node (pick $cluster "region" "zone"))) }}
+  {{- range $region, $part := $cluster.parts }}
+    {{- $partKey := empty $.Values.sites | ternary $key (printf "%s.sites.%s" $key $region) }}
+    {{- if gt (len $part.nodes) (int $part.replicas) }}
+      {{- fail (printf "%s.nodes must not have more entries than replicas (got %d, %v)" $partKey (len $part.nodes) $part.replicas) }}
+    {{- end }}
+    {{- range $cluster.members }}
+      {{- if eq .region $region }}
+        {{- $ordinal := splitList "-" .id | last | atoi }}
+        {{- $hasOwnZone := and (lt $ordinal (len $part.nodes)) (not (empty (index $part.nodes $ordinal).zone)) }}
+        {{- include "holdfast.validateLocality" (list $ ($hasOwnZone | ternary (printf "%s.nodes[%d]" $partKey $ordinal) $partKey) .) }}
+      {{- end }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

@@ -61,6 +61,7 @@ volumes:
         {{- end }}
 {{- end }}
 
+{{- if not (include "holdfast.isWitness" .) }}
 {{- /* The observers' certificate lets the test log in as holdfast_monitor. */}}
 {{- $test := dict "root" . "component" "test" "values" dict "certificate" "health" "image" "node-agent" "template" "holdfast.test.pod" }}
 {{- $pod := include "holdfast.pod" $test | fromYaml }}
@@ -69,3 +70,4 @@ volumes:
 apiVersion: v1
 kind: Pod
 {{ toYaml $pod }}
+{{- end }}

@@ -22,7 +22,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: SAMPLE_IMAGE
+          image: IMAGE_sample-node
           args: ["$(POD_NAME)", default, "8080"]
           env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           resources:

@@ -107,7 +107,7 @@ public final class ObjectsReconciler implements Reconciler<ClusterId> {
             return IDLE_INTERVAL;
         }
         ClusterSnapshot cluster = found.get();
-        if (isFailingOver(cluster)) {
+        if (isFailingOver(cluster) || cluster.hibernates()) {
             return INTERVAL;
         }
         Optional<ObjectsState> stored = store.read(view -> view.resource(ObjectsState.TYPE, id));

@@ -1,5 +1,6 @@
 package dev.holdfast.region.discovery;
 
+import java.util.Comparator;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -82,9 +83,12 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
         return watches.isEmpty() ? Set.of() : state.get().clusters().keySet();
     }
 
+    /** Replicas in different Kubernetes clusters watch different regions, and must not exclude each other. */
     @Override
     public Optional<String> leaseName(ClusterId cluster) {
-        return Optional.of(NAME);
+        return watches.stream()
+                .map(watcher -> NAME + "-" + watcher.region())
+                .min(Comparator.naturalOrder());
     }
 
     @Override

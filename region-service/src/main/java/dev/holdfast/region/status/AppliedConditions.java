@@ -31,8 +31,11 @@ public final class AppliedConditions {
 
     private AppliedConditions() {}
 
-    /** Returns no condition for a cluster of another type. */
+    /** Returns no condition for a cluster of another type, or for one that is hibernated and so cannot apply anything. */
     public static List<Condition> of(StateView view, ClusterSnapshot cluster) {
+        if (cluster.hibernates()) {
+            return List.of();
+        }
         List<Condition> conditions = new ArrayList<>();
         cluster.cluster()
                 .spec()

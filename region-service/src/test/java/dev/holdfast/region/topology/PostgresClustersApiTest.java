@@ -399,5 +399,6 @@ class PostgresClustersApiTest extends ApiTest {
                 .bodyJson()
                 .extractingPath("$.status.conditions[0].reason")
                 .isEqualTo("HIBERNATED");
+        assertThat(body(get(PATH).exchange())).as("nothing for apply --wait").doesNotContain("_APPLIED");
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.endtoend;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -14,6 +16,11 @@ class HelmTopologyIT {
     private static final String TEMPLATE = "helm template holdfast helm/holdfast --set image.registry=example"
             + ",image.tag=v1,postgresClusters.db.postgresql.listeners.readWrite=5432";
     private static final String DB = " --set postgresClusters.db.";
+
+    /** Omits the values that need access to a cluster. */
+    private static final String SITES = "sed '/^    applications:/,$d' helm/holdfast/values-sites.yaml"
+            + " | helm template holdfast helm/holdfast -f -"
+            + " --set tls.authoritySecret=,tls.issuer=cert-manager,tls.issuerRef.name=shared,";
 
     @BeforeAll
     static void requireHelm() throws Exception {
@@ -67,6 +74,67 @@ class HelmTopologyIT {
                 .contains("example/node-agent:v1-pg16", "REQUIRED_PG_MAJOR")
                 .contains("serviceAccountName: holdfast-pg-db", "automountServiceAccountToken: false");
         assertThat(find(manifests, "ServiceAccount", "pg-db")).contains("role: backups");
+    }
+
+    @Test
+    void sitesDeclareTheSameNodesAndRunTheirOwn() throws Exception {
+        String west = SHELL.run(SITES + "site=west");
+        String east = SHELL.run(SITES + "site=east");
+
+        assertThat(declarations(west))
+                .isEqualTo(declarations(east))
+                .contains("id: db-west-1", "id: db-east-0", "address: holdfast-pg-db-1.east.holdfast.example.com:5432");
+        assertThat(find(east, "ConfigMap", "pg-db")).contains("node: db-east-${POD_INDEX}");
+        assertThat(find(east, "ConfigMap", "health")).contains("declared: 3", "location: east/");
+        assertThat(find(east, "ConfigMap", "failover"))
+                .contains("https://holdfast-etcd-0.witness.holdfast.example.com:2379", "id: store-witness-0")
+                .contains("https://holdfast-gateway-1.west.holdfast.example.com:9000");
+        assertThat(find(east, "Service", "pg-db-0"))
+                .contains("type: LoadBalancer", "hostname: holdfast-pg-db-0.east.holdfast.example.com");
+        assertThat(find(east, "Certificate", "tls-gateway")).contains("holdfast-gateway-1.east.holdfast.example.com");
+        assertThat(east).doesNotContain("kind: Role", "holdfast-store-record");
+    }
+
+    @Test
+    void witnessRunsOnlyAnObserverAndItsPartOfTheStore() throws Exception {
+        assertThat(SHELL.run(SITES + "site=witness"))
+                .contains("name: holdfast-health\n", "name: holdfast-etcd\n", "name: holdfast-store-ha\n")
+                .doesNotContain("kind: Deployment", "kind: Job", "pg-db", "component: gateway");
+    }
+
+    @Test
+    void earlierReleaseKeepsItsNodesWhenOtherSitesJoin() throws Exception {
+        String manifests = SHELL.run(SITES + "site=west,sites.west.keepNodeIds=true,sites.west.domain=default.svc"
+                + ",postgresClusters.db.sites.west.replicas=3");
+
+        assertThat(declarations(manifests))
+                .contains("id: db-2", "address: holdfast-pg-db-2.default.svc:5432", "id: db-east-1")
+                .doesNotContain("db-east-2");
+        assertThat(find(manifests, "StatefulSet", "pg-db")).contains("replicas: 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            site=north                                              | site must be one of
+            site=west,sites.north.domain=north.example              | sites.north must either be a key of regions
+            site=west,sites.east.domain=west.holdfast.example.com   | domain must differ
+            site=west,sites.east.observers=2                        | must be odd
+            site=west,auth.existingSecret=                          | auth.existingSecret is required
+            site=west,store.highlyAvailable=false                   | sites need store.external
+            site=west,gateway.autoscaling.enabled=true              | gateway.autoscaling.enabled
+            site=west,networkPolicy.enabled=true                    | networkPolicy.sitesFrom
+            site=west,kubernetes.region=east                        | kubernetes.region must be this site
+            site=west,kubernetes.region=west,kubernetes.deployments=true | regions.east.kubeconfig
+            site=west,postgresClusters.db.existingSecret=           | postgresClusters.db.existingSecret
+            site=west,postgresClusters.db.sites.witness.replicas=1  | postgresClusters.db.sites.witness
+            """)
+    void rejectsSitesThatCannotFormAnInstallation(String values, String message) throws Exception {
+        assertThat(SHELL.attempt(SITES + values).errors()).contains(message);
+    }
+
+    private static String declarations(String manifests) {
+        int start = manifests.indexOf("manifests.yaml:");
+        return manifests.substring(start, manifests.indexOf("\n---", start));
     }
 
     @Test

@@ -1,0 +1,78 @@
+package dev.holdfast.endtoend;
+
+import static dev.holdfast.endtoend.Installation.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.function.Executable;
+
+/** Runs {@link ShopApplication} in a pod that has nothing but the Secret of one of the chart's applications. */
+record ShopPod(TestNamespace namespace, String secret) {
+
+    private record Row(String id, long acknowledgedAtMillis) {}
+
+    /** Returns when the application has committed a row. */
+    static ShopPod start(TestNamespace namespace, String secret) throws Exception {
+        namespace.kubectl("create configmap " + secret + " --from-file"
+                + " testing/end-to-end/target/test-classes/dev/holdfast/endtoend/ShopApplication.class");
+        namespace.apply("shop.yaml", "s/SECRET_NAME/" + secret + "/");
+        ShopPod pod = new ShopPod(namespace, secret);
+        pod.awaitNextRow();
+        return pod;
+    }
+
+    /** Runs the action, prints the longest pause between two commits, and asserts that no acknowledged row is lost. */
+    void during(String name, Executable action) throws Throwable {
+        int first = awaitNextRow().size();
+        action.execute();
+        List<Row> rows = awaitNextRow();
+        long pause = IntStream.range(first, rows.size())
+                .mapToLong(i ->
+                        rows.get(i).acknowledgedAtMillis() - rows.get(i - 1).acknowledgedAtMillis())
+                .max()
+                .orElseThrow();
+        System.out.println(name + ": acknowledged=" + (rows.size() - first) + " longest_pause_ms=" + pause);
+        Set<String> stored = new HashSet<>(query("SELECT id FROM orders").lines().toList());
+        assertThat(rows.stream().filter(row -> !stored.contains(row.id())))
+                .as("lost rows")
+                .isEmpty();
+    }
+
+    /** Returns the output of psql, which connects with the Secret's URI. */
+    String query(String sql) throws Exception {
+        return namespace.kubectl("exec " + secret + " -c psql --"
+                + " sh -c 'psql -XAt \"$(cat /run/secrets/postgresql/shop/uri)\" -c \"" + sql + "\"'");
+    }
+
+    void stop() throws Exception {
+        namespace.kubectl("delete pod " + secret);
+    }
+
+    private List<Row> awaitNextRow() {
+        int known = await().atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .until(this::rows, _ -> true)
+                .size();
+        return await("the application commits a row")
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(this::rows, rows -> rows.size() > known);
+    }
+
+    private List<Row> rows() throws Exception {
+        return namespace
+                .kubectl("logs " + secret + " -c shop")
+                .lines()
+                .filter(line -> line.startsWith("acknowledged "))
+                .map(line -> line.split(" ", -1))
+                .map(fields -> new Row(fields[1], Long.parseLong(fields[2])))
+                .toList();
+    }
+}

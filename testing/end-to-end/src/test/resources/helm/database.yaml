@@ -1,0 +1,9 @@
+# All that HelmDatabaseIT declares, apart from the image's location, the application's namespace and its own access.
+postgresClusters:
+  db:
+    postgresql:
+      listeners: {readWrite: 5432}
+    applications:
+      shop: {extensions: [citext]}
+store:
+  highlyAvailable: true
