@@ -18,11 +18,11 @@ spec:
           printf -v libraries ':%s' lib/spring-{aop,beans,context,core,expression,jdbc,tx}-[0-9]* \
             lib/spring-boot{,-autoconfigure,-jdbc,-persistence,-sql,-transaction}-[0-9]* \
             lib/{HikariCP,commons-logging,jakarta.annotation-api,micrometer-{commons,observation},postgresql,slf4j-api,snakeyaml}-[0-9]*
-          exec java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "/app$libraries" dev.holdfast.endtoend.ShopApplication
+          exec java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "/app$libraries" shop.ShopApplication
       env: [{name: SPRING_CONFIG_IMPORT, value: /run/secrets/postgresql/shop/application.yaml}]
       volumeMounts:
         - &database {name: database, mountPath: /run/secrets/postgresql/shop, readOnly: true}
-        - {name: application, mountPath: /app/dev/holdfast/endtoend, readOnly: true}
+        - {name: application, mountPath: /app/shop, readOnly: true}
       securityContext: &restricted {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
     - name: psql
       image: IMAGE_node-agent

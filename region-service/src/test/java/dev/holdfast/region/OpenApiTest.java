@@ -31,7 +31,16 @@ class OpenApiTest extends ApiTest {
                 .extractingPath(put + ".parameters[*].name")
                 .asArray()
                 .containsExactlyInAnyOrder(
-                        "id", "force", "reason", "confirm", "If-Match", "If-None-Match", "Idempotency-Key", "dryRun");
+                        "id",
+                        "force",
+                        "reason",
+                        "confirm",
+                        "owner",
+                        "takeOwnership",
+                        "If-Match",
+                        "If-None-Match",
+                        "Idempotency-Key",
+                        "dryRun");
         assertThat(api.read(put + ".responses.422.$ref", String.class)).isEqualTo("#/components/responses/Problem422");
         assertThat(api.read(
                         "$.components.responses.Problem422.content['application/problem+json'].schema.$ref",

@@ -1,6 +1,5 @@
 package dev.holdfast.region.discovery;
 
-import java.util.Comparator;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -21,6 +20,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,9 +86,7 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
     /** Replicas in different Kubernetes clusters watch different regions, and must not exclude each other. */
     @Override
     public Optional<String> leaseName(ClusterId cluster) {
-        return watches.stream()
-                .map(watcher -> NAME + "-" + watcher.region())
-                .min(Comparator.naturalOrder());
+        return watches.stream().map(watcher -> NAME + "-" + watcher.region()).min(Comparator.naturalOrder());
     }
 
     @Override

@@ -266,6 +266,7 @@ class PostgresClustersApiTest extends ApiTest {
                         "drainTimeout",
                         "hibernated",
                         "discoverZones",
+                        "primaryUpdateStrategy",
                         "nodes");
         assertThat(spec.required("check").propertyNames())
                 .containsExactlyInAnyOrder("type", "interval", "timeout", "rise", "fall", "jitter");
@@ -399,6 +400,6 @@ class PostgresClustersApiTest extends ApiTest {
                 .bodyJson()
                 .extractingPath("$.status.conditions[0].reason")
                 .isEqualTo("HIBERNATED");
-        assertThat(body(get(PATH).exchange())).as("nothing for apply --wait").doesNotContain("_APPLIED");
+        assertThat(body(get(PATH))).as("nothing for apply --wait").doesNotContain("_APPLIED");
     }
 }

@@ -36,9 +36,10 @@ class ComposeIT {
             shell.run(UP + " --build");
             Installation first = connect();
             assertGatewayIsConfined();
-            assertThat(shell.run("docker compose exec -T -e PGPASSWORD=" + secret("files/app-password") + " db-1 psql -XAt"
-                            + " 'host=gateway port=6432 user=app dbname=app sslmode=verify-full"
-                            + " sslrootcert=/etc/holdfast/secrets/ca.crt' -c 'SHOW is_superuser'"))
+            assertThat(shell.run(
+                            "docker compose exec -T -e PGPASSWORD=" + secret("files/app-password") + " db-1 psql -XAt"
+                                    + " 'host=gateway port=6432 user=app dbname=app sslmode=verify-full"
+                                    + " sslrootcert=/etc/holdfast/secrets/ca.crt' -c 'SHOW is_superuser'"))
                     .isEqualTo("off");
             assertThat(shell.run("docker compose exec -T region holdfast status --server http://gateway:9000"
                             + " --token-file /etc/holdfast/secrets/admin-token"))

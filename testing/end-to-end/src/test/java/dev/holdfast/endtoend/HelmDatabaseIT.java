@@ -7,10 +7,7 @@ import static dev.holdfast.endtoend.TestNamespace.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -21,8 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Operates a database of the chart while an application in another namespace writes to it. The tests build on one
@@ -82,7 +77,8 @@ class HelmDatabaseIT {
         });
         shop.during("failover", () -> {
             String primary = database.primaryNode();
-            release.shell().attempt("kubectl -n $HELM_NAMESPACE exec holdfast-pg-" + primary + " -- bash -c 'kill -KILL -1'");
+            release.shell()
+                    .attempt("kubectl -n $HELM_NAMESPACE exec holdfast-pg-" + primary + " -- bash -c 'kill -KILL -1'");
             database.awaitPrimaryReplaced(primary, TIMEOUT);
             database.awaitHealthy(TIMEOUT);
         });
@@ -97,7 +93,9 @@ class HelmDatabaseIT {
             assertThat(release.shell().attempt(invalid).status()).isNotZero();
             assertThat(release.kubectl(JOB_LOG)).contains("cluster/old created", "error: cluster/db", "work_mem");
         });
-        shop.during("shared_buffers", () -> release.shell().run(UPGRADE + DB + "postgresql.parameters.shared_buffers=8192"));
+        shop.during(
+                "shared_buffers",
+                () -> release.shell().run(UPGRADE + DB + "postgresql.parameters.shared_buffers=8192"));
 
         assertThat(release.kubectl(JOB_LOG)).contains("cluster/old pruned");
         assertThat(shop.query("SHOW shared_buffers")).isEqualTo("64MB");
@@ -108,11 +106,15 @@ class HelmDatabaseIT {
     void succeedsOnlyWhenBackupsRun() throws Throwable {
         release.apply("claim.yaml", "s/CLAIM_NAME/backups/");
 
-        shop.during("backups", () -> release.shell()
-                .run(UPGRADE + DB + "backupClaim=backups" + DB + "postgresql.backup.repository.directory=/backups"));
+        shop.during(
+                "backups",
+                () -> release.shell()
+                        .run(UPGRADE + DB + "backupClaim=backups" + DB
+                                + "postgresql.backup.repository.directory=/backups"));
 
         assertThat(shop.query("SHOW archive_mode")).isNotEqualTo("off");
-        assertThat(release.kubectl("exec holdfast-pg-db-0 -- ls /backups/backup/db")).containsPattern("\\d+F");
+        assertThat(release.kubectl("exec holdfast-pg-db-0 -- ls /backups/backup/db"))
+                .containsPattern("\\d+F");
     }
 
     /** After two revisions, nothing that was valid before is accepted. */
@@ -124,7 +126,10 @@ class HelmDatabaseIT {
         shop.during("rotation", () -> {
             release.kubectl("patch secret holdfast-pg-db -p '{\"stringData\": {\"postgres-password\": \"rotated\"}}'");
             release.kubectl("patch secret holdfast-auth -p '{\"stringData\": {\"store-password\": \"changed\"}}'");
-            rotate(2, DB + "applications.shop_b.database=shop" + DB + "applications.shop_b.namespaces={" + clients.name() + "}");
+            rotate(
+                    2,
+                    DB + "applications.shop_b.database=shop" + DB + "applications.shop_b.namespaces={" + clients.name()
+                            + "}");
         });
         ShopPod first = shop;
         shop = ShopPod.start(clients, "holdfast-app-db-shop-b");
@@ -132,9 +137,11 @@ class HelmDatabaseIT {
         shop.during("second rotation", () -> rotate(3, DB + "applications.shop.passwordRevision=2"));
 
         assertThat(logIn("shop", firstPassword, "require")).contains("password authentication failed");
-        assertThat(logIn("shop", release.secret("app-db-shop", "password"), "require")).isEmpty();
+        assertThat(logIn("shop", release.secret("app-db-shop", "password"), "require"))
+                .isEmpty();
         assertThat(new DatabaseControl(release.control()).epoch()).isEqualTo(epoch);
-        String storePrimary = release.control().get("/api/v1/store").path("primary").asString();
+        String storePrimary =
+                release.control().get("/api/v1/store").path("primary").asString();
         shop.during("new replication connections", () -> {
             reconnectStandbys("pg-" + new DatabaseControl(release.control()).primaryNode(), "rotated");
             reconnectStandbys(storePrimary.replace("store", "store-ha"), "changed");
@@ -146,10 +153,12 @@ class HelmDatabaseIT {
     @Order(5)
     void restoresTheStoreWhileTheDatabaseServes() throws Throwable {
         release.apply("claim.yaml", "s/CLAIM_NAME/snapshots/");
-        release.shell().run(UPGRADE + " --set store.backup.claim=snapshots,sqlGateway.enabled=true,sqlGateway.replicas=1"
-                + " --set 'store.backup.schedule=* * * * *'");
-        eventually().untilAsserted(() -> assertThat(release.kubectl("logs -l app.kubernetes.io/component=store-backup"))
-                .contains("Exported"));
+        release.shell()
+                .run(UPGRADE + " --set store.backup.claim=snapshots,sqlGateway.enabled=true,sqlGateway.replicas=1"
+                        + " --set 'store.backup.schedule=* * * * *'");
+        eventually()
+                .untilAsserted(() -> assertThat(release.kubectl("logs -l app.kubernetes.io/component=store-backup"))
+                        .contains("Exported"));
         ControlApi control = release.control();
 
         shop.during("store restore", () -> {
@@ -159,11 +168,13 @@ class HelmDatabaseIT {
             release.kubectl("delete pod -l 'app.kubernetes.io/component in (region,health,failover)'");
             release.kubectl("rollout status --timeout 5m statefulset/holdfast-store-ha");
             release.kubectl("rollout status --timeout 5m deployment/holdfast-failover");
-            eventually().until(() -> control.get("/api/v1/clusters").path("items").isEmpty());
+            eventually()
+                    .until(() -> control.get("/api/v1/clusters").path("items").isEmpty());
             assertThat(shop.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
 
-            release.kubectl("create job restore-store --from cronjob/holdfast-store-backup --dry-run=client -o yaml"
-                    + " | kubectl set env --local -f - RESTORE=latest -o yaml | kubectl -n $HELM_NAMESPACE create -f -");
+            release.kubectl(
+                    "create job restore-store --from cronjob/holdfast-store-backup --dry-run=client -o yaml"
+                            + " | kubectl set env --local -f - RESTORE=latest -o yaml | kubectl -n $HELM_NAMESPACE create -f -");
             release.kubectl("wait --for condition=complete --timeout 2m job/restore-store");
             eventually().untilAsserted(new DatabaseControl(control)::acknowledgeFailovers);
             new DatabaseControl(control).awaitHealthy(TIMEOUT);
@@ -183,7 +194,8 @@ class HelmDatabaseIT {
                 + dev + "pod.securityContext.runAsUser=1000870000"
                 + " --set 'postgresClusters.dev.pod.labels.topology\\.kubernetes\\.io/zone=b'");
         ControlApi control = release.control();
-        eventually().until(() -> control.get("/api/v1/nodes/dev-0").at("/spec/zone").asString(), "b"::equals);
+        eventually()
+                .until(() -> control.get("/api/v1/nodes/dev-0").at("/spec/zone").asString(), "b"::equals);
 
         String pod = "get pod holdfast-pg-dev-0 -o jsonpath={.metadata.uid}";
         String before = release.kubectl(pod);
@@ -194,7 +206,10 @@ class HelmDatabaseIT {
         assertThat(release.kubectl(pod)).isEqualTo(before);
 
         shell.run(UPGRADE + dev + "postgresql.hibernated=true");
-        eventually().until(() -> release.kubectl("get pods -l app.kubernetes.io/component=pg-dev -o name"), String::isEmpty);
+        eventually()
+                .until(
+                        () -> release.kubectl("get pods -l app.kubernetes.io/component=pg-dev -o name"),
+                        String::isEmpty);
         shell.run(UPGRADE + dev + "postgresql.hibernated=false");
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to dev");
     }
@@ -206,27 +221,33 @@ class HelmDatabaseIT {
         release.kubectl("annotate pods --all --overwrite rotation=" + revision);
         clients.kubectl("annotate pods --all --overwrite rotation=" + revision);
         for (String pod : List.of("pg-db-0", "pg-db-1", "pg-db-2", "store-ha-0", "store-ha-1", "store-ha-2")) {
-            eventually().untilAsserted(() -> assertThat(release.kubectl("exec holdfast-" + pod
-                            + " -- openssl s_client -starttls postgres -connect 127.0.0.1:5432"))
-                    .containsPattern("issuer=CN ?= ?holdfast CA " + revision));
+            eventually()
+                    .untilAsserted(() -> assertThat(release.kubectl("exec holdfast-" + pod
+                                    + " -- openssl s_client -starttls postgres -connect 127.0.0.1:5432"))
+                            .containsPattern("issuer=CN ?= ?holdfast CA " + revision));
         }
     }
 
     /** Logs in to the primary as the superuser, ends the replication connections, and waits for new ones. */
     private void reconnectStandbys(String pod, String password) {
         String psql = "exec holdfast-" + pod + " -- env PGPASSWORD=" + password + " psql -XAt -h 127.0.0.1 -c ";
-        eventually().untilAsserted(() -> release.kubectl(psql + "'SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_replication'"));
-        eventually().untilAsserted(() -> assertThat(release.kubectl(
-                                psql + "'SELECT usename, ssl, state FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)'")
-                        .lines())
-                .containsExactly("holdfast_replication|t|streaming", "holdfast_replication|t|streaming"));
+        eventually()
+                .untilAsserted(() ->
+                        release.kubectl(psql + "'SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_replication'"));
+        eventually()
+                .untilAsserted(() -> assertThat(release.kubectl(
+                                        psql
+                                                + "'SELECT usename, ssl, state FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)'")
+                                .lines())
+                        .containsExactly("holdfast_replication|t|streaming", "holdfast_replication|t|streaming"));
     }
 
     /** Returns the error of a login through the listener; empty if it succeeds. */
     private String logIn(String user, String password, String sslMode) throws Exception {
         return clients.shell()
-                .attempt("kubectl -n $HELM_NAMESPACE exec %s -c psql -- psql -Xc '' 'postgresql://%s:%s@holdfast-postgres.%s/shop?sslmode=%s'"
-                        .formatted(shop.secret(), user, password, release.name(), sslMode))
+                .attempt(
+                        "kubectl -n $HELM_NAMESPACE exec %s -c psql -- psql -Xc '' 'postgresql://%s:%s@holdfast-postgres.%s/shop?sslmode=%s'"
+                                .formatted(shop.secret(), user, password, release.name(), sslMode))
                 .errors();
     }
 

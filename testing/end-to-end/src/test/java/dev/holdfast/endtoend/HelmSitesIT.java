@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
@@ -46,9 +45,10 @@ class HelmSitesIT {
     @BeforeAll
     void install(@TempDir Path secrets) throws Exception {
         west = create("west");
-        west.shell().require(
-                "test -n \"$HOLDFAST_TEST_ETCD_IMAGE\"",
-                "Set HOLDFAST_TEST_ETCD_IMAGE; see docs/guides/testing-installations.md");
+        west.shell()
+                .require(
+                        "test -n \"$HOLDFAST_TEST_ETCD_IMAGE\"",
+                        "Set HOLDFAST_TEST_ETCD_IMAGE; see docs/guides/testing-installations.md");
         east = create("east");
         witness = create("witness");
         clients = create("shop");
@@ -60,14 +60,17 @@ class HelmSitesIT {
                   -addext keyUsage=critical,keyCertSign -keyout ca.key -out ca.crt""".formatted(secrets));
         for (TestNamespace site : List.of(west, east, witness)) {
             site.kubectl("create secret generic holdfast-credentials --from-file " + secrets + "/credentials");
-            site.kubectl("create secret tls holdfast-authority --cert %1$s/ca.crt --key %1$s/ca.key".formatted(secrets));
+            site.kubectl(
+                    "create secret tls holdfast-authority --cert %1$s/ca.crt --key %1$s/ca.key".formatted(secrets));
             apply(site, "");
         }
         for (TestNamespace region : List.of(west, east)) {
-            region.apply("sample-nodes.yaml", "s/name: web$/name: web-" + idOf(region) + "/; s/replicas: 2/replicas: 1/");
+            region.apply(
+                    "sample-nodes.yaml", "s/name: web$/name: web-" + idOf(region) + "/; s/replicas: 2/replicas: 1/");
         }
         for (TestNamespace region : List.of(west, east)) {
-            region.kubectl("wait --for condition=complete --timeout %dm job --all".formatted(INSTALLATION_TIMEOUT.toMinutes()));
+            region.kubectl("wait --for condition=complete --timeout %dm job --all"
+                    .formatted(INSTALLATION_TIMEOUT.toMinutes()));
         }
         control = east.control(east.secret("credentials", "admin-token"), east.secret("tls-gateway", "ca.crt"));
         shop = ShopPod.start(clients, "holdfast-app-db-shop");
@@ -103,8 +106,10 @@ class HelmSitesIT {
         try (OpenLoopLoad load = OpenLoopLoad.start(gateway, 20)) {
             shop.during("region loss", () -> {
                 // Frozen servers cannot hand over their roles when their pods are deleted.
-                west.shell().run("for pod in pg-db-0 pg-db-1 store-ha-0; do"
-                        + " kubectl -n $HELM_NAMESPACE exec holdfast-$pod -- bash -c 'kill -STOP -1' & done; wait");
+                west.shell()
+                        .run(
+                                "for pod in pg-db-0 pg-db-1 store-ha-0; do"
+                                        + " kubectl -n $HELM_NAMESPACE exec holdfast-$pod -- bash -c 'kill -STOP -1' & done; wait");
                 west.kubectl("scale statefulsets,deployments --all --replicas 0");
                 west.kubectl("delete pods --all --force --grace-period 0");
                 eventually().until(() -> database.primaryNode().startsWith("db-east"));
@@ -159,9 +164,11 @@ class HelmSitesIT {
             values.append(",kubernetes.region=").append(idOf(site));
         }
         String secretCopy = site.equals(east) ? clients.name() : site.name();
-        site.shell().run("helm upgrade --install" + RELEASE + " -f helm/holdfast/values-sites.yaml -f " + RESOURCES
-                + "sites.yaml --set " + values + ",store.etcd.image=$HOLDFAST_TEST_ETCD_IMAGE,tls.controlHosts={$NODE}"
-                + " --set postgresClusters.db.applications.shop.namespaces={" + secretCopy + "}" + options);
+        site.shell()
+                .run("helm upgrade --install" + RELEASE + " -f helm/holdfast/values-sites.yaml -f " + RESOURCES
+                        + "sites.yaml --set " + values
+                        + ",store.etcd.image=$HOLDFAST_TEST_ETCD_IMAGE,tls.controlHosts={$NODE}"
+                        + " --set postgresClusters.db.applications.shop.namespaces={" + secretCopy + "}" + options);
     }
 
     private TestNamespace create(String purpose) throws Exception {

@@ -11,15 +11,21 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.function.Executable;
 
-/** Runs {@link ShopApplication} in a pod that has nothing but the Secret of one of the chart's applications. */
+/** Runs {@code helm/ShopApplication.java} in a pod that has nothing but the Secret of one of the chart's applications. */
 record ShopPod(TestNamespace namespace, String secret) {
 
     private record Row(String id, long acknowledgedAtMillis) {}
 
     /** Returns when the application has committed a row. */
     static ShopPod start(TestNamespace namespace, String secret) throws Exception {
-        namespace.kubectl("create configmap " + secret + " --from-file"
-                + " testing/end-to-end/target/test-classes/dev/holdfast/endtoend/ShopApplication.class");
+        namespace.shell().run("""
+                home=$PWD build=$(mktemp -d) PATH='%s/bin':$PATH
+                trap 'rm -r "$build"' EXIT
+                cd "$build"
+                jar -xf "$home/region-service/target/region-service.jar" BOOT-INF/lib
+                javac -d . -cp 'BOOT-INF/lib/*' "$home/%sShopApplication.java"
+                kubectl -n $HELM_NAMESPACE create configmap %s --from-file shop
+                """.formatted(System.getProperty("java.home"), TestNamespace.RESOURCES, secret));
         namespace.apply("shop.yaml", "s/SECRET_NAME/" + secret + "/");
         ShopPod pod = new ShopPod(namespace, secret);
         pod.awaitNextRow();
@@ -37,7 +43,8 @@ record ShopPod(TestNamespace namespace, String secret) {
                 .max()
                 .orElseThrow();
         System.out.println(name + ": acknowledged=" + (rows.size() - first) + " longest_pause_ms=" + pause);
-        Set<String> stored = new HashSet<>(query("SELECT id FROM orders").lines().toList());
+        Set<String> stored =
+                new HashSet<>(query("SELECT id FROM orders").lines().toList());
         assertThat(rows.stream().filter(row -> !stored.contains(row.id())))
                 .as("lost rows")
                 .isEmpty();

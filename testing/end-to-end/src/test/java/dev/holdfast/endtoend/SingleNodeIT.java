@@ -46,7 +46,8 @@ class SingleNodeIT {
             control.put(DatabaseControl.CLUSTER, one.toString());
             createTable(database, "created");
 
-            control.awaitSuccess(control.post(DatabaseControl.CLUSTER + "/rolling-restart", "{\"primary\": \"IN_PLACE\"}"), TIMEOUT);
+            control.awaitSuccess(
+                    control.post(DatabaseControl.CLUSTER + "/rolling-restart", "{\"primary\": \"IN_PLACE\"}"), TIMEOUT);
             quickstart.stopProcess("db-1");
             quickstart.startProcess("db-1");
             createTable(database, "restarted");

@@ -1,4 +1,4 @@
-package dev.holdfast.endtoend;
+package shop;
 
 import java.time.Duration;
 import java.util.UUID;
@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * A Spring Boot application without settings of its own, which inserts rows until it is stopped. For each acknowledged
- * row, it prints {@code acknowledged ID EPOCH_MILLIS}. {@link ShopPod} ships only this class file.
+ * row, it prints {@code acknowledged ID EPOCH_MILLIS}.
  */
 @EnableAutoConfiguration
 public class ShopApplication {
