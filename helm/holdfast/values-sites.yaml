@@ -5,6 +5,7 @@ image:
 
 sites:
   west:
+    namespace: holdfast
     domain: west.holdfast.example.com
     # Internal load balancers, whose names ExternalDNS publishes. The annotation depends on the platform.
     service: &internal
@@ -12,9 +13,11 @@ sites:
       annotations: {service.beta.kubernetes.io/aws-load-balancer-scheme: internal}
       loadBalancerSourceRanges: [10.0.0.0/8]
   east:
+    namespace: holdfast
     domain: east.holdfast.example.com
     service: *internal
   witness:
+    namespace: holdfast
     domain: witness.holdfast.example.com
     service: *internal
     witness: true

@@ -58,7 +58,8 @@ tls:
 # The releases of an installation that spans Kubernetes clusters, by the ID of their region. All releases have the same
 # name and values, except for `site`. See values-sites.yaml and docs/guides/several-kubernetes-clusters.md.
 #   west:
-#     domain: west.example.com     # The other sites reach its Service NAME as NAME.DOMAIN.
+#     namespace: holdfast          # Required. The namespace of its release.
+#     domain: west.example.com     # All sites reach its Service NAME as NAME.DOMAIN. Default: NAMESPACE.svc.
 #     service: {type: ClusterIP}   # Of those Services. Also takes annotations and loadBalancerSourceRanges.
 #     witness: false               # A witness is not a region, and runs only observers and its part of the store.
 #     observers: 1                 # Default: health.replicas.

@@ -8,7 +8,8 @@
 {{/* The advertised name of a Service. Takes a list: the chart's context, the site, and the suffix of the Service's name. */}}
 {{- define "holdfast.host" }}
   {{- $root := first . }}
-  {{- $domain := dig (index . 1) "domain" (print $root.Release.Namespace ".svc") $root.Values.sites }}
+  {{- $site := get $root.Values.sites (index . 1) | default (dict "namespace" $root.Release.Namespace) }}
+  {{- $domain := $site.domain | default (print $site.namespace ".svc") }}
   {{- printf "%s-%s.%s" (include "holdfast.fullname" $root) (last .) $domain }}
 {{- end }}
 
@@ -103,7 +104,8 @@ selects the pod with that ordinal, and gives it an address that outlives the pod
 {{- $service := dig $values.site "service" dict $values.sites }}
 {{- $annotations := deepCopy ($service.annotations | default dict) }}
 {{- if eq ($service.type | default "") "LoadBalancer" }}
-  {{- $host := printf "%s.%s" $metadata.name (get $values.sites $values.site).domain }}
+  {{- $suffix := trimPrefix (print (include "holdfast.fullname" .root) "-") $metadata.name }}
+  {{- $host := include "holdfast.host" (list .root $values.site $suffix) }}
   {{- $_ := set $annotations "external-dns.alpha.kubernetes.io/hostname" $host }}
 {{- end }}
 ---
@@ -139,12 +141,17 @@ spec:
   {{- if not (hasKey $values.sites $values.site) }}
     {{- fail (printf "site must be one of the keys of sites, %v (got %q)" (keys $values.sites | sortAlpha) $values.site) }}
   {{- end }}
+  {{- with (get $values.sites $values.site).namespace }}
+    {{- if ne . $.Release.Namespace }}
+      {{- fail (printf "sites.%s.namespace must be the namespace of this release, %s (got %s)" $values.site $.Release.Namespace .) }}
+    {{- end }}
+  {{- end }}
   {{- $owners := dict }}
   {{- range $id, $site := $values.sites }}
     {{- if eq (empty $site.witness) (not (hasKey $values.regions $id)) }}
       {{- fail (printf "sites.%s must either be a key of regions, or set witness" $id) }}
     {{- end }}
-    {{- range $field, $value := dict "domain" $site.domain "keepNodeIds" $site.keepNodeIds }}
+    {{- range $field, $value := dict "domain" ($site.domain | default (print $site.namespace ".svc")) "keepNodeIds" $site.keepNodeIds }}
       {{- with and $value (get $owners (print $field $value)) }}
         {{- fail (printf "sites.%s.%s must differ from sites.%s.%s (got %v)" $id $field . $field $value) }}
       {{- end }}

@@ -34,7 +34,12 @@
   {{- if ne $component "store-ha" }}
     {{- /* The gateway relays TLS, so clients verify the node's certificate against the name of the listeners' Service. */}}
     {{- $listeners := print $fullname "-postgres" }}
-    {{- $names := list $listeners (print $listeners "." $.Release.Namespace) (print $listeners $domain) (print $listeners $domain ".cluster.local") }}
+    {{- $names := list $listeners }}
+    {{- /* The gateways of every site lead to this site's nodes. */}}
+    {{- range $.Values.sites | default (dict "" (dict "namespace" $.Release.Namespace)) }}
+      {{- $name := print $listeners "." .namespace }}
+      {{- $names = concat $names (list $name (print $name ".svc") (print $name ".svc.cluster.local")) | uniq }}
+    {{- end }}
     {{- $nodes = concat $nodes $names ($.Values.tls.postgresHosts | default list) }}
   {{- end }}
   {{- $_ := set $hosts $component $nodes }}

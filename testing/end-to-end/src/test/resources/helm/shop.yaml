@@ -17,7 +17,8 @@ spec:
         - |
           printf -v libraries ':%s' lib/spring-{aop,beans,context,core,expression,jdbc,tx}-[0-9]* \
             lib/spring-boot{,-autoconfigure,-jdbc,-persistence,-sql,-transaction}-[0-9]* \
-            lib/{HikariCP,commons-logging,jakarta.annotation-api,micrometer-{commons,observation},postgresql,slf4j-api,snakeyaml}-[0-9]*
+            lib/{HikariCP,commons-logging,jakarta.annotation-api,jspecify}-[0-9]* \
+            lib/{micrometer-{commons,observation},postgresql,slf4j-api,snakeyaml}-[0-9]*
           exec java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "/app$libraries" shop.ShopApplication
       env: [{name: SPRING_CONFIG_IMPORT, value: /run/secrets/postgresql/shop/application.yaml}]
       volumeMounts:

@@ -1,8 +1,8 @@
-# Adapts values-sites.yaml to namespaces on one small machine. HelmSitesIT sets the domains.
+# Adapts values-sites.yaml to namespaces on one small machine. HelmSitesIT sets the namespaces.
 sites:
-  west: {service: &internal {type: ClusterIP, loadBalancerSourceRanges: []}}
-  east: {service: *internal}
-  witness: {service: *internal}
+  west: {domain: "", service: &internal {type: ClusterIP, loadBalancerSourceRanges: []}}
+  east: {domain: "", service: *internal}
+  witness: {domain: "", service: *internal}
 regions:
   west: {zones: [us-west-2a]}
   east: {zones: [us-east-2a]}

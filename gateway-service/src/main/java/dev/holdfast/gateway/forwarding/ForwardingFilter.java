@@ -184,9 +184,10 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
     }
 
     private boolean tryAcquireRetry(ForwardedRequest request, AttemptFailure failure) {
-        if (!request.canRetry(failure)) {
-            return false;
-        }
+        return request.canRetry(failure) && tryTakeFromBudget(request, failure);
+    }
+
+    private boolean tryTakeFromBudget(ForwardedRequest request, AttemptFailure failure) {
         ClusterId cluster = request.cluster().id();
         if (!request.forwardingState().budget().tryAcquire(request.retries())) {
             meters.recordRetryBudgetExhausted(cluster);
@@ -208,11 +209,10 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
                 || (failure == AttemptFailure.NOT_SENT && pooled && request.isBodyUnread());
         if (!safeToResend
                 || request.shouldRetryOnAnotherNode(failure)
-                || !request.forwardingState().budget().tryAcquire(request.retries())) {
+                || !tryTakeFromBudget(request, AttemptFailure.STALE)) {
             return false;
         }
         log.debug("{} closed a pooled connection", attempt.target(), error);
-        meters.recordRetry(request.cluster().id(), AttemptFailure.STALE.tag());
         return true;
     }
 

@@ -104,6 +104,8 @@ class HelmSitesIT {
         String primary = database.primaryNode();
 
         try (OpenLoopLoad load = OpenLoopLoad.start(gateway, 20)) {
+            // The retry budget follows the requests of the last 10 s.
+            load.runFor(Duration.ofSeconds(10));
             shop.during("region loss", () -> {
                 // Frozen servers cannot hand over their roles when their pods are deleted.
                 west.shell()
@@ -158,7 +160,7 @@ class HelmSitesIT {
     private void apply(TestNamespace site, String options) throws Exception {
         StringBuilder values = new StringBuilder("site=" + idOf(site));
         for (TestNamespace each : List.of(west, east, witness)) {
-            values.append(",sites.%s.domain=%s.svc".formatted(idOf(each), each.name()));
+            values.append(",sites.%s.namespace=%s".formatted(idOf(each), each.name()));
         }
         if (!site.equals(witness)) {
             values.append(",kubernetes.region=").append(idOf(site));

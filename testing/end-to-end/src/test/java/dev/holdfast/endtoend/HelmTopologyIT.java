@@ -19,7 +19,7 @@ class HelmTopologyIT {
 
     /** Omits the values that need access to a cluster. */
     private static final String SITES = "sed '/^    applications:/,$d' helm/holdfast/values-sites.yaml"
-            + " | helm template holdfast helm/holdfast -f -"
+            + " | helm template holdfast helm/holdfast -n holdfast -f -"
             + " --set tls.authoritySecret=,tls.issuer=cert-manager,tls.issuerRef.name=shared,";
 
     @BeforeAll
@@ -92,6 +92,8 @@ class HelmTopologyIT {
         assertThat(find(east, "Service", "pg-db-0"))
                 .contains("type: LoadBalancer", "hostname: holdfast-pg-db-0.east.holdfast.example.com");
         assertThat(find(east, "Certificate", "tls-gateway")).contains("holdfast-gateway-1.east.holdfast.example.com");
+        assertThat(find(SHELL.run(SITES + "site=east,sites.west.namespace=other"), "Certificate", "tls-pg-db"))
+                .contains("holdfast-postgres.holdfast.svc", "holdfast-postgres.other.svc");
         assertThat(east).doesNotContain("kind: Role", "holdfast-store-record");
     }
 
@@ -104,11 +106,11 @@ class HelmTopologyIT {
 
     @Test
     void earlierReleaseKeepsItsNodesWhenOtherSitesJoin() throws Exception {
-        String manifests = SHELL.run(SITES + "site=west,sites.west.keepNodeIds=true,sites.west.domain=default.svc"
+        String manifests = SHELL.run(SITES + "site=west,sites.west.keepNodeIds=true,sites.west.domain="
                 + ",postgresClusters.db.sites.west.replicas=3");
 
         assertThat(declarations(manifests))
-                .contains("id: db-2", "address: holdfast-pg-db-2.default.svc:5432", "id: db-east-1")
+                .contains("id: db-2", "address: holdfast-pg-db-2.holdfast.svc:5432", "id: db-east-1")
                 .doesNotContain("db-east-2");
         assertThat(find(manifests, "StatefulSet", "pg-db")).contains("replicas: 3");
     }
@@ -116,7 +118,8 @@ class HelmTopologyIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             site=north                                              | site must be one of
-            site=west,sites.north.domain=north.example              | sites.north must either be a key of regions
+            site=west,sites.west.namespace=other                    | sites.west.namespace must be
+            site=west,sites.north.namespace=north                   | sites.north must either be a key of regions
             site=west,sites.east.domain=west.holdfast.example.com   | domain must differ
             site=west,sites.east.observers=2                        | must be odd
             site=west,auth.existingSecret=                          | auth.existingSecret is required

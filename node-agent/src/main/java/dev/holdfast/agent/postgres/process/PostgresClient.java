@@ -160,11 +160,14 @@ public final class PostgresClient implements AutoCloseable {
                 .certificates()
                 .map(certificates -> new PostgresClient(
                         address, InternalRole.AGENT.roleName(), "", certificates.clientTls("verify-ca")));
+        // A handshake would be most of the cost of a session. TLS is still used if pg_hba.conf requires it.
+        ReplicationTls tls =
+                withCertificate.isPresent() ? new ReplicationTls("allow", Optional.empty()) : ReplicationTls.DEFAULT;
         return new PostgresClient(
                 address,
                 credentials.username(),
                 credentials::password,
-                ReplicationTls.DEFAULT,
+                tls,
                 withCertificate,
                 Optional.empty());
     }
