@@ -162,11 +162,13 @@ class HelmDatabaseIT {
         ControlApi control = release.control();
 
         shop.during("store restore", () -> {
-            release.kubectl("delete pvc,pod -l app.kubernetes.io/component=store-ha");
-            release.kubectl("delete pod -l app.kubernetes.io/component=store-ha");
+            release.kubectl("scale deployment/holdfast-failover statefulset/holdfast-store-ha --replicas 0");
+            release.kubectl("wait --for delete --timeout 3m pod -l 'app.kubernetes.io/component in (failover,store-ha)'");
+            release.kubectl("delete pvc -l app.kubernetes.io/component=store-ha");
             release.kubectl("patch configmap holdfast-store-record --type merge -p '{\"data\": null}'");
-            release.kubectl("delete pod -l 'app.kubernetes.io/component in (region,health,failover)'");
-            release.kubectl("rollout status --timeout 5m statefulset/holdfast-store-ha");
+            release.kubectl("scale statefulset/holdfast-store-ha --replicas 3");
+            release.kubectl("scale deployment/holdfast-failover --replicas 1");
+            release.kubectl("delete pod -l 'app.kubernetes.io/component in (region,health)'");
             release.kubectl("rollout status --timeout 5m deployment/holdfast-failover");
             eventually()
                     .until(() -> control.get("/api/v1/clusters").path("items").isEmpty());
@@ -178,7 +180,7 @@ class HelmDatabaseIT {
             release.kubectl("wait --for condition=complete --timeout 2m job/restore-store");
             eventually().untilAsserted(new DatabaseControl(control)::acknowledgeFailovers);
             new DatabaseControl(control).awaitHealthy(TIMEOUT);
-            release.shell().run(UPGRADE + " --set store.backup.schedule=@daily");
+            release.shell().run(UPGRADE + " --force-conflicts --set store.backup.schedule=@daily");
         });
     }
 
