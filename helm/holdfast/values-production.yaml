@@ -12,6 +12,7 @@ tls:
   requireClientCertificates: true
 
 # The values of the label topology.kubernetes.io/zone. Database nodes and observers learn which one they run in.
+# Before Kubernetes 1.35, also list the zone of each database pod in postgresClusters.ID.nodes.
 regions:
   default:
     zones: [eu-west-1a, eu-west-1b, eu-west-1c]

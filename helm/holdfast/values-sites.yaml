@@ -22,6 +22,7 @@ sites:
     service: *internal
     witness: true
 
+# Before Kubernetes 1.35, also list the zone of each database pod in postgresClusters.ID.sites.SITE.nodes.
 regions:
   default: null
   west: {zones: [us-west-2a, us-west-2b]}

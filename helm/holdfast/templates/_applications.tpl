@@ -119,6 +119,11 @@ data:
         {{- fail (printf "%s uses the reserved name %s; choose another" $key .) }}
       {{- end }}
     {{- end }}
+    {{- with get $.values.applications $application.database }}
+      {{- if ne (.database | default $application.database) $application.database }}
+        {{- fail (printf "%s.database has the name of an application of the database %s, whose privileges it would get; choose another" $key .database) }}
+      {{- end }}
+    {{- end }}
     {{- if dig "roles" $name "password" "" $.values.postgresql }}
       {{- fail (printf "%s generates the password of its role; remove the application or postgresql.roles.%s.password" $key $name) }}
     {{- end }}

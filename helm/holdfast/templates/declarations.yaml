@@ -96,6 +96,30 @@ volumes:
 {{- /* A Job is immutable, so each change needs a new name. Tools that only render the chart always see revision 1. */}}
 {{- $suffix := list .Release.Revision .Chart.Version .Chart.AppVersion .Values | toJson | sha256sum | trunc 8 }}
 {{- $job := dict "root" . "component" "declare" "suffix" $suffix "secrets" $secrets "values" dict "certificate" "client" "image" "region-service" "template" "holdfast.declare.pod" }}
+{{- /*
+Helm keeps the Job of a failed upgrade, which could still apply its older declarations. Helm deletes an object before it
+creates a hook with the same name, so an empty hook removes that Job, and another its ConfigMap.
+*/}}
+{{- range (lookup "batch/v1" "Job" .Release.Namespace "").items }}
+{{- $labels := .metadata.labels | default dict }}
+{{- if and (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) (eq (get $labels "app.kubernetes.io/component") "declare") (not .status.succeeded) (not (hasSuffix $suffix .metadata.name)) }}
+{{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
+{{- $metadata := dict "name" .metadata.name "namespace" $.Release.Namespace "annotations" $hook }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {{ toJson $metadata }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {{ toJson $metadata }}
+spec:
+  completions: 0
+  template:
+    {{- include "holdfast.pod" $job | nindent 4 }}
+{{- end }}
+{{- end }}
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:

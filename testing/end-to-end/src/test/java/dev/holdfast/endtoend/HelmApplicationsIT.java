@@ -78,6 +78,7 @@ class HelmApplicationsIT {
             postgresClusters.db.applications.shop.database=postgres         | reserved name postgres
             postgresClusters.db.postgresql.roles.dba.password=plain         | roles.dba.password would be stored
             postgresClusters.db.postgresql.roles.shop.password=secret-file:a | generates the password
+            postgresClusters.db.applications.shop.database=a,postgresClusters.db.applications.b.database=shop | privileges
             tls.issuer=external                                             | tls.issuerAuthorities
             """)
     void rejectsInvalidValue(String value, String message) throws Exception {

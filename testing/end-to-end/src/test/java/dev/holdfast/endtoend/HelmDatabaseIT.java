@@ -97,7 +97,7 @@ class HelmDatabaseIT {
                 "shared_buffers",
                 () -> release.shell().run(UPGRADE + DB + "postgresql.parameters.shared_buffers=8192"));
 
-        assertThat(release.kubectl(JOB_LOG)).contains("cluster/old pruned");
+        assertThat(release.kubectl(JOB_LOG)).contains("cluster/old pruned").doesNotContain("error:");
         assertThat(shop.query("SHOW shared_buffers")).isEqualTo("64MB");
     }
 
@@ -163,7 +163,8 @@ class HelmDatabaseIT {
 
         shop.during("store restore", () -> {
             release.kubectl("scale deployment/holdfast-failover statefulset/holdfast-store-ha --replicas 0");
-            release.kubectl("wait --for delete --timeout 3m pod -l 'app.kubernetes.io/component in (failover,store-ha)'");
+            release.kubectl(
+                    "wait --for delete --timeout 3m pod -l 'app.kubernetes.io/component in (failover,store-ha)'");
             release.kubectl("delete pvc -l app.kubernetes.io/component=store-ha");
             release.kubectl("patch configmap holdfast-store-record --type merge -p '{\"data\": null}'");
             release.kubectl("scale statefulset/holdfast-store-ha --replicas 3");

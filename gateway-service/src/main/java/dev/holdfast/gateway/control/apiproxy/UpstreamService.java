@@ -63,8 +63,10 @@ public enum UpstreamService {
                 }
                 yield Optional.of(isSubresource && NODE_OPERATION_PATHS.contains(last) ? FAILOVER : REGION);
             }
-            case "clusters" ->
-                Optional.of(segments.length > 2 && CLUSTER_OPERATION_PATHS.contains(segments[2]) ? FAILOVER : REGION);
+            case "clusters" -> {
+                boolean isOperation = segments.length > 2 && CLUSTER_OPERATION_PATHS.contains(segments[2]);
+                yield Optional.of(isOperation && !last.equals("zone") ? FAILOVER : REGION);
+            }
             case "regions",
                     "journal",
                     "processes",

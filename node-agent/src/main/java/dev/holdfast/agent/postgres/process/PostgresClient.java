@@ -164,12 +164,7 @@ public final class PostgresClient implements AutoCloseable {
         ReplicationTls tls =
                 withCertificate.isPresent() ? new ReplicationTls("allow", Optional.empty()) : ReplicationTls.DEFAULT;
         return new PostgresClient(
-                address,
-                credentials.username(),
-                credentials::password,
-                tls,
-                withCertificate,
-                Optional.empty());
+                address, credentials.username(), credentials::password, tls, withCertificate, Optional.empty());
     }
 
     /** Returns the {@code PGOPTIONS} that give a tool's session the same settings as the agent's own. */
