@@ -94,10 +94,9 @@ public record AgentSettings(
         @NotNull @Valid Postgres postgres) {
 
     /** A trailing backslash would continue the record on the next line. */
-    private static final String HBA_RECORD = "(local|host\\w*[ \\t]+\\S+)([ \\t]+\\S+){3,}(?<!\\\\)";
+    static final String HBA_RECORD = "(local|host\\w*[ \\t]+\\S+)([ \\t]+\\S+){3,}(?<!\\\\)";
 
-    private static final String HBA_RULE =
-            "must be one pg_hba.conf record, such as \"host all all 10.0.0.0/8 scram-sha-256\"";
+    static final String HBA_RULE = "must be one pg_hba.conf record, such as \"host all all 10.0.0.0/8 scram-sha-256\"";
 
     /** In {@code pg_ident.conf}, a leading slash starts a regular expression. */
     private static final String COMMON_NAME = "[^/\"\\r\\n][^\"\\r\\n]*";
