@@ -215,3 +215,10 @@ spec:
 {{- define "holdfast.backupSecretStore" }}
   {{- get (dict "accessKeyId" "s3" "secretAccessKey" "s3" "accountKey" "azure" "sasToken" "azure" "serviceAccountKey" "gcs") . }}
 {{- end }}
+
+{{- /* Converts a Kubernetes quantity, such as 500m or 2Gi, to a number. */}}
+{{- define "holdfast.quantity" }}
+  {{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 0x400 "Mi" 0x100000 "Gi" 0x40000000 "Ti" 0x10000000000 "Pi" 0x4000000000000 }}
+  {{- $unit := regexFind "[a-zA-Z]+$" (toString .) }}
+  {{- mulf (trimSuffix $unit (toString .)) (get $units $unit) }}
+{{- end }}

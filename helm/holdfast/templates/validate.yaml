@@ -16,16 +16,10 @@
 
 {{- /* Takes a list: a key in the values, and its `resources`. A raised request easily exceeds the default limit. */}}
 {{- define "holdfast.validateResources" }}
-  {{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 0x400 "Mi" 0x100000 "Gi" 0x40000000 "Ti" 0x10000000000 }}
   {{- $resources := last . | default dict }}
   {{- range $name, $limit := $resources.limits }}
     {{- $request := dig "requests" $name 0 $resources }}
-    {{- $amounts := list }}
-    {{- range list $request $limit | toStrings }}
-      {{- $unit := regexFind "[a-zA-Z]+$" . }}
-      {{- $amounts = append $amounts (mulf (trimSuffix $unit .) (get $units $unit)) }}
-    {{- end }}
-    {{- if gt (first $amounts) (last $amounts) }}
+    {{- if gt (include "holdfast.quantity" $request | float64) (include "holdfast.quantity" $limit | float64) }}
       {{- fail (printf "%s.resources.requests.%s must not exceed limits.%s (got %v, %v); raise the limit too" (first $) $name $name $request $limit) }}
     {{- end }}
   {{- end }}

@@ -3,13 +3,6 @@ Compares the values with the StatefulSets that have volumes, before anything is 
 so a hook enlarges the claims and deletes the StatefulSet without its pods. Helm then creates it with the new size.
 */}}
 
-{{- /* Converts a quantity of storage to bytes. */}}
-{{- define "holdfast.bytes" }}
-  {{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 0x400 "Mi" 0x100000 "Gi" 0x40000000 "Ti" 0x10000000000 "Pi" 0x4000000000000 }}
-  {{- $unit := regexFind "[a-zA-Z]+$" . }}
-  {{- mulf (trimSuffix $unit .) (get $units $unit) | ceil | int64 }}
-{{- end }}
-
 {{- define "holdfast.resize.pod" -}}
 spec:
   restartPolicy: Never
@@ -62,15 +55,15 @@ volumes: []
     {{- if ne $class ($values.storage.className | default "") }}
       {{- fail (printf "%s.storage.className must remain %q (got %q); %s" $key $class $values.storage.className $remedy) }}
     {{- end }}
-    {{- $size := include "holdfast.bytes" $values.storage.size | int64 }}
-    {{- $current := include "holdfast.bytes" $template.resources.requests.storage | int64 }}
+    {{- $size := include "holdfast.quantity" $values.storage.size | float64 }}
+    {{- $current := include "holdfast.quantity" $template.resources.requests.storage | float64 }}
     {{- if lt $size $current }}
       {{- fail (printf "%s.storage.size must be at least %s, because volumes cannot shrink (got %s); %s" $key $template.resources.requests.storage $values.storage.size $remedy) }}
     {{- else if gt $size $current }}
       {{- $sets = append $sets $name }}
       {{- /* This includes the claims of pods that were removed, which a later pod would use again. */}}
       {{- range (lookup "v1" "PersistentVolumeClaim" $.Release.Namespace "").items }}
-        {{- if and (regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name) (lt (include "holdfast.bytes" .spec.resources.requests.storage | int64) $size) }}
+        {{- if and (regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name) (lt (include "holdfast.quantity" .spec.resources.requests.storage | float64) $size) }}
           {{- $_ := set $claims .metadata.name $values.storage.size }}
         {{- end }}
       {{- end }}

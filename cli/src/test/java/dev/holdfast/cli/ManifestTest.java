@@ -66,14 +66,14 @@ class ManifestTest {
 
     @Test
     void explainsThatADryRunLacksEarlierResources() {
-        cli.input = "kind: Region\nid: eu\nspec: {}\n---\nkind: Cluster\nid: web\nspec: {}\n";
+        cli.input = "kind: Region\nid: eu\nspec: {}\n---\nkind: Cluster\nid: web\nspec: {region: eu}\n";
         cli.on("PUT /regions/eu?dryRun=true", 201, REGION)
-                .on("PUT /clusters/web?dryRun=true", 422, "{'title': 'No eu'}");
+                .on("PUT /clusters/web?dryRun=true", 422, "{'title': 'No eu', 'code': 'validation-failed'}");
 
-        Result result = cli.run("apply --dry-run -f -").assertExit(ExitCode.REJECTED);
+        Result result = cli.run("apply --dry-run -f -").assertExit(ExitCode.INCONCLUSIVE);
 
         assertThat(result.out()).isEqualTo("region/eu created (dry run)\n");
-        assertThat(result.err()).contains("earlier manifests would create");
+        assertThat(result.err()).contains("changes that would precede this one");
     }
 
     @ParameterizedTest

@@ -91,6 +91,30 @@ class PruneAndWaitTest {
     }
 
     @Test
+    void dryRunIsInconclusiveForManifestsThatDependOnEarlierChanges() {
+        cli.input = "{kind: Region, id: east, spec: {}}\n---\n" + NEWS
+                + "\n---\n{kind: Cluster, id: db, spec: {nodes: [{region: east}]}}";
+        cli.on("PUT /regions/east?dryRun=true", "{}")
+                .on("PUT /clusters/news?dryRun=true", 409, "{'title': 'Taken', 'code': 'route-taken'}")
+                .on("PUT /clusters/db?dryRun=true", 422, "{'title': 'Invalid', 'code': 'validation-failed'}");
+
+        assertThat(cli.run("apply -f - --dry-run")
+                        .assertExit(ExitCode.INCONCLUSIVE)
+                        .err())
+                .contains("does not see the changes");
+    }
+
+    @Test
+    void dryRunRejectsAnInvalidManifestAfterAnInconclusiveOne() {
+        cli.input = "{kind: Region, id: east, spec: {}}\n---\n" + NEWS + "\n---\n" + DATABASE;
+        cli.on("PUT /regions/east?dryRun=true", "{}")
+                .on("PUT /clusters/news?dryRun=true", 409, "{'title': 'Taken', 'code': 'route-taken'}")
+                .on("PUT /clusters/db?dryRun=true", 422, "{'title': 'Invalid', 'code': 'validation-failed'}");
+
+        cli.run("apply -f - --dry-run").assertExit(ExitCode.REJECTED);
+    }
+
+    @Test
     void prunesNothingWithoutAnOwnerOrItsList() {
         cli.input = "items: []";
 

@@ -1,5 +1,8 @@
 package dev.holdfast.cli.manifest;
 
+import dev.holdfast.cli.output.Json;
+import tools.jackson.databind.JsonNode;
+import java.util.HashSet;
 import dev.holdfast.cli.api.ApiClient;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
@@ -32,6 +35,15 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private static final Set<String> REMOVAL_PROBLEMS =
             Set.of("last-healthy-node", "last-route", "confirmation-required");
+
+    /** The conflicts that a change to another resource can resolve. */
+    private static final Set<String> CONFLICTS = Set.of(
+            "route-taken",
+            "listener-taken",
+            "published-name-taken",
+            "node-in-other-cluster",
+            "region-in-use",
+            "zone-in-use");
 
     @Mixin
     private ManifestOptions files = new ManifestOptions();
@@ -98,6 +110,9 @@ public final class ApplyCommand implements Callable<Integer> {
     private final Session session;
     private ExitCode result = ExitCode.OK;
 
+    /** The IDs of the resources that a dry run would have changed or pruned so far. */
+    private final Set<String> previewed = new HashSet<>();
+
     public ApplyCommand(Session session) {
         this.session = session;
     }
@@ -147,9 +162,9 @@ public final class ApplyCommand implements Callable<Integer> {
             change = waiter.retry(
                     () -> Change.submit(apis.apply(manifest.kind()), manifest, overrides(), dryRun.isEnabled()));
         } catch (CommandException e) {
-            boolean previewedCreation = dryRun.isEnabled()
-                    && changes.stream().anyMatch(earlier -> earlier.before().isEmpty());
-            reportOrStop(Change.failure(manifest, e, previewedCreation));
+            boolean isInconclusive = isInconclusive(e, manifest.spec());
+            CommandException failure = Change.failure(manifest, e, isInconclusive);
+            reportOrStop(isInconclusive ? inconclusive(failure) : failure);
             suggestRemoval(manifest.kind(), manifest.id(), e);
             return;
         }
@@ -158,6 +173,9 @@ public final class ApplyCommand implements Callable<Integer> {
             return;
         }
         changes.add(change);
+        if (!change.isUnchanged()) {
+            previewed.add(manifest.id());
+        }
         output.printNext(
                 session.terminal(),
                 manifest.kind().toDocument(change.after()),
@@ -171,16 +189,39 @@ public final class ApplyCommand implements Callable<Integer> {
             try {
                 String text =
                         Removals.report(dryRun.label(name + " pruned"), waiter.retry(() -> pruner.delete(kind, id)));
+                previewed.add(id);
                 if (output.isTable()) {
                     session.terminal().print(text);
                 } else {
                     session.terminal().note(text);
                 }
             } catch (CommandException e) {
-                reportOrStop(new CommandException(e.exitCode(), "cannot prune " + name + ": " + e.getMessage(), e));
+                CommandException failure =
+                        new CommandException(e.exitCode(), "cannot prune " + name + ": " + e.getMessage(), e);
+                reportOrStop(isInconclusive(e, Json.object()) ? inconclusive(failure) : failure);
                 suggestRemoval(kind, id, e);
             }
         }
+    }
+
+    /** Returns whether the error of a dry run might not occur once the earlier changes are made. */
+    private boolean isInconclusive(CommandException error, JsonNode spec) {
+        if (!dryRun.isEnabled() || error.exitCode() != ExitCode.REJECTED) {
+            return false;
+        }
+        return error.problemCode().equals(Waiter.REMOVES_PRIMARY)
+                || (!previewed.isEmpty() && CONFLICTS.contains(error.problemCode()))
+                || (error.problemCode().equals("validation-failed") && refersToPreviewed(spec));
+    }
+
+    private boolean refersToPreviewed(JsonNode value) {
+        return (value.isString() && previewed.contains(value.asString()))
+                || value.propertyNames().stream().anyMatch(previewed::contains)
+                || value.valueStream().anyMatch(this::refersToPreviewed);
+    }
+
+    private static CommandException inconclusive(CommandException error) {
+        return new CommandException(ExitCode.INCONCLUSIVE, error.getMessage(), error);
     }
 
     private void suggestRemoval(ResourceKind kind, String id, CommandException rejection) {
@@ -194,14 +235,17 @@ public final class ApplyCommand implements Callable<Integer> {
     /** The remaining requests would fail in the same way if the API is unavailable or rejects the token. */
     private void reportOrStop(CommandException error) {
         if (error.exitCode() == ExitCode.UNAVAILABLE || error.exitCode() == ExitCode.DENIED) {
-            throw error;
+            // A dry run that has found an invalid manifest has its answer.
+            throw dryRun.isEnabled() && result == ExitCode.REJECTED
+                    ? new CommandException(result, error.getMessage(), error)
+                    : error;
         }
         report(error);
     }
 
     private void report(CommandException error) {
         session.terminal().note("error: " + error.getMessage());
-        if (result == ExitCode.OK) {
+        if (result == ExitCode.OK || result == ExitCode.INCONCLUSIVE) {
             result = error.exitCode();
         }
     }

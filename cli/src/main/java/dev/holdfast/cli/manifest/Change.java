@@ -47,7 +47,7 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
     /** Adds the name of the manifest to an error. */
     static CommandException failure(Manifest manifest, CommandException cause, boolean previewedCreation) {
         String note = previewedCreation && cause.exitCode() != ExitCode.UNAVAILABLE
-                ? "\n  A dry run does not see the resources that earlier manifests would create."
+                ? "\n  A dry run does not see the changes that would precede this one."
                 : "";
         return new CommandException(
                 cause.exitCode(),

@@ -18,6 +18,9 @@ import tools.jackson.databind.JsonNode;
 /** The waiting of {@code apply --wait}: for the API, and for changes to take effect. All of it shares one deadline. */
 final class Waiter {
 
+    /** The problem code of a change that must wait for a switchover. */
+    static final String REMOVES_PRIMARY = "node-is-primary";
+
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** A request that succeeded much later could overwrite the manifests of a later run. */
@@ -52,7 +55,7 @@ final class Waiter {
                 return request.get();
             } catch (CommandException e) {
                 boolean temporary =
-                        e.exitCode() == ExitCode.UNAVAILABLE || e.problemCode().equals("node-is-primary");
+                        e.exitCode() == ExitCode.UNAVAILABLE || e.problemCode().equals(REMOVES_PRIMARY);
                 if (!temporary || isExpired() || elapsed().compareTo(end) >= 0) {
                     throw e;
                 }

@@ -88,16 +88,16 @@ class HelmDatabaseIT {
     @Test
     @Order(2)
     void succeedsOnlyWhenParametersAreInEffect() throws Throwable {
-        shop.during("invalid parameter", () -> {
-            String invalid = UPGRADE + DB + "postgresql.parameters.work_mem=16mb --set clusters.old.drainTimeout=1s";
-            assertThat(release.shell().attempt(invalid).status()).isNotZero();
-            assertThat(release.kubectl(JOB_LOG)).contains("cluster/old created", "error: cluster/db", "work_mem");
+        shop.during("invalid values", () -> {
+            assertFailsBeforeAnyChange("postgresql.parameters.work_mem=16mb", "parameter \\?\"work_mem");
+            assertFailsBeforeAnyChange("applications.shop.extensions={citxet}", "no extension citxet");
+            assertFailsBeforeAnyChange("check.timeout=1m", "check.timeout");
         });
         shop.during(
                 "shared_buffers",
-                () -> release.shell().run(UPGRADE + DB + "postgresql.parameters.shared_buffers=8192"));
-
-        assertThat(release.kubectl(JOB_LOG)).contains("cluster/old pruned").doesNotContain("error:");
+                () -> release.shell()
+                        .run(UPGRADE + DB + "postgresql.parameters.shared_buffers=8192"
+                                + " --set clusters.old.drainTimeout=1s"));
         assertThat(shop.query("SHOW shared_buffers")).isEqualTo("64MB");
     }
 
@@ -110,8 +110,9 @@ class HelmDatabaseIT {
                 "backups",
                 () -> release.shell()
                         .run(UPGRADE + DB + "backupClaim=backups" + DB
-                                + "postgresql.backup.repository.directory=/backups"));
+                                + "postgresql.backup.repository.directory=/backups --set clusters.old=null"));
 
+        assertThat(release.kubectl(JOB_LOG)).contains("cluster/old pruned").doesNotContain("error:");
         assertThat(shop.query("SHOW archive_mode")).isNotEqualTo("off");
         assertThat(release.kubectl("exec holdfast-pg-db-0 -- ls /backups/backup/db"))
                 .containsPattern("\\d+F");
@@ -215,6 +216,16 @@ class HelmDatabaseIT {
                         String::isEmpty);
         shell.run(UPGRADE + dev + "postgresql.hibernated=false");
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to dev");
+    }
+
+    /** Combines the value with one that would block commits if Helm applied it while the declaration was rejected. */
+    private void assertFailsBeforeAnyChange(String value, String errorPattern) throws Exception {
+        Shell.Result result = release.shell().attempt(UPGRADE + DB + "replicas=1" + DB + value);
+
+        assertThat(result.status()).isNotZero();
+        assertThat(result.errors()).containsPattern(errorPattern);
+        assertThat(release.kubectl("get statefulset holdfast-pg-db -o jsonpath={.spec.replicas}"))
+                .isEqualTo("3");
     }
 
     /** Rotates the tokens and certificates, and waits until every PostgreSQL server has the new certificate. */

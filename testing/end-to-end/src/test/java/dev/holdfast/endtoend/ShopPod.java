@@ -1,5 +1,8 @@
 package dev.holdfast.endtoend;
 
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.function.IntToLongFunction;
 import static dev.holdfast.endtoend.Installation.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -37,12 +40,15 @@ record ShopPod(TestNamespace namespace, String secret) {
         int first = awaitNextRow().size();
         action.execute();
         List<Row> rows = awaitNextRow();
-        long pause = IntStream.range(first, rows.size())
-                .mapToLong(i ->
-                        rows.get(i).acknowledgedAtMillis() - rows.get(i - 1).acknowledgedAtMillis())
-                .max()
+        IntToLongFunction pauseBefore =
+                i -> rows.get(i).acknowledgedAtMillis() - rows.get(i - 1).acknowledgedAtMillis();
+        int longest = IntStream.range(first, rows.size())
+                .boxed()
+                .max(Comparator.comparingLong(pauseBefore::applyAsLong))
                 .orElseThrow();
-        System.out.println(name + ": acknowledged=" + (rows.size() - first) + " longest_pause_ms=" + pause);
+        System.out.println(name + ": acknowledged=" + (rows.size() - first) + " longest_pause_ms="
+                + pauseBefore.applyAsLong(longest) + " until="
+                + Instant.ofEpochMilli(rows.get(longest).acknowledgedAtMillis()));
         Set<String> stored =
                 new HashSet<>(query("SELECT id FROM orders").lines().toList());
         assertThat(rows.stream().filter(row -> !stored.contains(row.id())))
