@@ -61,7 +61,7 @@ class ApiAccessIT {
     private static final Set<String> ADMIN_ONLY = Set.of("approveRestore", "exportControlPlane", "startRestore");
     private static final Map<String, Set<String>> PROCESS_SCOPES = Map.of(
             "metrics", Set.of(),
-            "agent", Set.of("getPrimaryState", "startSwitchover"),
+            "agent", Set.of("getPrimaryState", "startSwitchover", "reportNodeZone"),
             "gateway", Set.of("reportFailingRequests"),
             "gateway-stats", Set.of("getNodeRoutingState", "getTrafficByNode", "getTrafficByRegion"),
             "node-control", Set.of(),
