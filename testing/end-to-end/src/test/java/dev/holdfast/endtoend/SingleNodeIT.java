@@ -31,7 +31,8 @@ class SingleNodeIT {
             Installation database = new Installation(
                     quickstart.gateway(), control, quickstart.database().gateway(), quickstart.secret("database"));
             ObjectNode three = (ObjectNode) control.get(DatabaseControl.CLUSTER).path("spec");
-            three.remove("backup");
+            // The new cluster has no stored secret that a masked one could stand for.
+            three.remove(List.of("backup", "roles", "databases"));
             ObjectNode one = three.deepCopy();
             one.putArray("nodes").add(three.at("/nodes/0"));
             one.putObject("failover").put("onStandbyLoss", "DEGRADE");
