@@ -1,11 +1,9 @@
 package dev.holdfast.cli.manifest;
 
-import dev.holdfast.cli.output.Json;
-import tools.jackson.databind.JsonNode;
-import java.util.HashSet;
 import dev.holdfast.cli.api.ApiClient;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
+import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.output.OutputOptions;
 import dev.holdfast.cli.resource.Removals;
 import dev.holdfast.cli.resource.ResourceKind;
@@ -13,6 +11,7 @@ import dev.holdfast.cli.session.DryRunOption;
 import dev.holdfast.cli.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** Creates or replaces resources. */
 @Command(

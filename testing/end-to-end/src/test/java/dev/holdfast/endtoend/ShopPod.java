@@ -1,16 +1,16 @@
 package dev.holdfast.endtoend;
 
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.function.IntToLongFunction;
 import static dev.holdfast.endtoend.Installation.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.function.Executable;
 
