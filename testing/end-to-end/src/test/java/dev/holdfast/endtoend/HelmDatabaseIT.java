@@ -89,7 +89,7 @@ class HelmDatabaseIT {
     @Order(2)
     void succeedsOnlyWhenParametersAreInEffect() throws Throwable {
         shop.during("invalid values", () -> {
-            assertFailsBeforeAnyChange("postgresql.parameters.work_mem=16mb", "parameter \\?\"work_mem");
+            assertFailsBeforeAnyChange("postgresql.parameters.work_mem=16mb", "invalid value for parameter .*work_mem");
             assertFailsBeforeAnyChange("applications.shop.extensions={citxet}", "no extension citxet");
             assertFailsBeforeAnyChange("check.timeout=1m", "check.timeout");
         });
@@ -106,11 +106,13 @@ class HelmDatabaseIT {
     void succeedsOnlyWhenBackupsRun() throws Throwable {
         release.apply("claim.yaml", "s/CLAIM_NAME/backups/");
 
+        // With --reuse-values, Helm would keep the cluster old even if it were set to null.
+        String withoutOld = "helm get values holdfast -o yaml | sed '/^clusters:/,+2d' | helm upgrade" + RELEASE + WAIT;
         shop.during(
                 "backups",
                 () -> release.shell()
-                        .run(UPGRADE + DB + "backupClaim=backups" + DB
-                                + "postgresql.backup.repository.directory=/backups --set clusters.old=null"));
+                        .run(withoutOld + " -f -" + DB + "backupClaim=backups" + DB
+                                + "postgresql.backup.repository.directory=/backups"));
 
         assertThat(release.kubectl(JOB_LOG)).contains("cluster/old pruned").doesNotContain("error:");
         assertThat(shop.query("SHOW archive_mode")).isNotEqualTo("off");
