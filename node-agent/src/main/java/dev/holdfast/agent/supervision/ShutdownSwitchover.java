@@ -1,10 +1,13 @@
 package dev.holdfast.agent.supervision;
 
 import dev.holdfast.agent.postgres.Poller;
+import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.MaintenanceTasks;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -41,7 +44,19 @@ public final class ShutdownSwitchover {
     }
 
     /** The fields of a cluster's primary that the agent needs. */
-    public record PrimaryStatus(NodeId primary, boolean confirmed, FailoverPhase phase, long epoch) {}
+    public record PrimaryStatus(
+            NodeId primary,
+            boolean confirmed,
+            FailoverPhase phase,
+            long epoch,
+            List<PrimaryView.RestartProgress> restarts) {
+
+        boolean isRestartingStandby() {
+            return restarts.stream()
+                    .anyMatch(restart -> restart.state() == MaintenanceTasks.Restart.State.REQUESTED
+                            && !restart.node().equals(primary));
+        }
+    }
 
     /** A switchover request. The epoch prevents a delayed request from demoting the next primary. */
     public record Request(long epoch, String reason) {}
@@ -86,7 +101,10 @@ public final class ShutdownSwitchover {
                     return;
                 }
                 inProgress = status.phase() == FailoverPhase.FENCING || status.phase() == FailoverPhase.PROMOTING;
-                if (!inProgress && status.primary().equals(node)) {
+                // The new primary would acknowledge no commit until the restarting standby is back.
+                boolean premature =
+                        status.isRestartingStandby() && deadline - nanoClock.getAsLong() > timeout.toNanos() / 2;
+                if (!inProgress && !premature && status.primary().equals(node)) {
                     control.switchover(cluster, new Request(status.epoch(), node + " is shutting down"));
                     inProgress = true;
                 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.supervision.ShutdownSwitchover.PrimaryStatus;
 import dev.holdfast.agent.supervision.ShutdownSwitchover.Request;
+import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.MaintenanceTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +30,10 @@ class ShutdownSwitchoverTest {
     @Test
     void waitsForThePromotionAfterTheLocalServerHasStopped() throws Exception {
         List<PrimaryStatus> statuses = List.of(
-                new PrimaryStatus(SELF, true, FailoverPhase.STEADY, 4),
-                new PrimaryStatus(SELF, true, FailoverPhase.FENCING, 5),
-                new PrimaryStatus(OTHER, false, FailoverPhase.PROMOTING, 5),
-                new PrimaryStatus(OTHER, true, FailoverPhase.REPOINTING, 5));
+                new PrimaryStatus(SELF, true, FailoverPhase.STEADY, 4, List.of()),
+                new PrimaryStatus(SELF, true, FailoverPhase.FENCING, 5, List.of()),
+                new PrimaryStatus(OTHER, false, FailoverPhase.PROMOTING, 5, List.of()),
+                new PrimaryStatus(OTHER, true, FailoverPhase.REPOINTING, 5, List.of()));
 
         run(() -> second == 0, () -> statuses.get(second));
 
@@ -41,14 +43,29 @@ class ShutdownSwitchoverTest {
 
     @Test
     void repeatsAnAbortedSwitchoverInTheNewEpoch() throws Exception {
-        run(() -> true, () -> new PrimaryStatus(second < 2 ? SELF : OTHER, true, FailoverPhase.STEADY, 4L + second));
+        run(
+                () -> true,
+                () -> new PrimaryStatus(second < 2 ? SELF : OTHER, true, FailoverPhase.STEADY, 4L + second, List.of()));
 
         assertThat(requests).extracting(Request::epoch).containsExactly(4L, 5L);
     }
 
     @Test
+    void waitsForARestartingStandbyForHalfOfTheTimeout() throws Exception {
+        var restart = new PrimaryView.RestartProgress(OTHER, "admin", MaintenanceTasks.Restart.State.REQUESTED, "");
+
+        run(
+                () -> true,
+                () -> new PrimaryStatus(
+                        requests.isEmpty() ? SELF : OTHER, true, FailoverPhase.STEADY, 4, List.of(restart)));
+
+        assertThat(requests).hasSize(1);
+        assertThat(second).isEqualTo(31);
+    }
+
+    @Test
     void neverDemotesAnotherNode() throws Exception {
-        run(() -> true, () -> new PrimaryStatus(OTHER, second > 0, FailoverPhase.STEADY, 5));
+        run(() -> true, () -> new PrimaryStatus(OTHER, second > 0, FailoverPhase.STEADY, 5, List.of()));
 
         assertThat(requests).isEmpty();
     }
