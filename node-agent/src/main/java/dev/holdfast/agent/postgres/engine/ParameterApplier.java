@@ -196,7 +196,9 @@ final class ParameterApplier {
         return binaries.runForError("postgres", arguments, local.timeouts().start())
                 .map(output -> {
                     int fatal = output.indexOf("FATAL:");
-                    return (fatal < 0 ? output : output.substring(fatal + "FATAL:".length())).strip();
+                    return (fatal < 0 ? output : output.substring(fatal + "FATAL:".length()))
+                            .replaceAll("\\R.*?\\b(DETAIL|HINT): +", ". ")
+                            .strip();
                 });
     }
 
