@@ -103,6 +103,10 @@ public final class SampleCluster {
                 .timeout(REQUEST_TIMEOUT)
                 .build();
         long deadline = nanoClock.getAsLong() + timeout.toNanos();
+        // Requests that fail now would count against the cluster's availability.
+        while (!expected.isEmpty() && !hasNodeInRotation() && nanoClock.getAsLong() - deadline < 0) {
+            new CountDownLatch(1).await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        }
         Set<String> missing = new TreeSet<>(expected);
         while (!missing.isEmpty()) {
             String lastResult;
@@ -124,6 +128,13 @@ public final class SampleCluster {
             }
             new CountDownLatch(1).await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
+    }
+
+    private boolean hasNodeInRotation() throws IOException, InterruptedException {
+        return api.get("/api/v1/status").stream()
+                .flatMap(status -> status.path("clusters").valueStream())
+                .anyMatch(cluster -> cluster.path("id").asString().equals("sample")
+                        && cluster.path("takingTraffic").asInt(0) > 0);
     }
 
     private String describe(Set<String> missing) throws IOException, InterruptedException {
