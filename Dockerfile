@@ -9,7 +9,7 @@ FROM ${JDK_IMAGE} AS sources
 WORKDIR /context
 COPY . ./
 RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main \
-    docs/openapi.yaml docs/runbooks /source
+    docs/openapi.yaml docs/runbooks docs/getting-started docs/guides docs/concepts docs/reference /source
 
 FROM ${JDK_IMAGE} AS build
 COPY deploy/images/prepare-base /usr/local/sbin/

@@ -59,6 +59,7 @@
     <re2j.version>1.8</re2j.version>
     <bootstrap.version>5.3.8</bootstrap.version>
     <lit-html.version>3.3.1</lit-html.version>
+    <marked.version>18.1.3</marked.version>
     <uplot.version>1.6.30</uplot.version>
 
     <archunit.version>1.5.0</archunit.version>
@@ -289,6 +290,17 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>uplot</artifactId>
         <version>${uplot.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>marked</artifactId>
+        <version>${marked.version}</version>
         <exclusions>
           <exclusion>
             <groupId>*</groupId>

@@ -19,6 +19,8 @@ tags:
   description: "Add, change and remove individual nodes."
 - name: "Health"
   description: "Find out why a node is healthy or unhealthy."
+- name: "Availability"
+  description: "Compare availability with its objective, and review outages."
 - name: "Alerts"
   description: "See what needs attention, silence alerts and tune their rules."
 - name: "Operations"
@@ -110,6 +112,7 @@ paths:
           - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -118,6 +121,9 @@ paths:
           - "DRILL_OBJECTIVE_MISSED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
         description: "Rule ID."
@@ -169,6 +175,7 @@ paths:
           - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -177,6 +184,9 @@ paths:
           - "DRILL_OBJECTIVE_MISSED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
         description: "Rule ID."
@@ -273,6 +283,7 @@ paths:
           - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -281,6 +292,9 @@ paths:
           - "DRILL_OBJECTIVE_MISSED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
       - name: "cluster"
@@ -863,6 +877,70 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "region-service"
+  /api/v1/availability:
+    get:
+      tags:
+      - "Availability"
+      summary: "List the availability of clusters"
+      description: "Sorted by ID."
+      operationId: "listAvailability"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageAvailabilityView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/caller:
+    get:
+      tags:
+      - "Status"
+      summary: "Get the caller"
+      description: "Returns the name and the permissions of the token."
+      operationId: "getCaller"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TokenHolder"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "gateway-service"
   /api/v1/clusters:
     get:
       tags:
@@ -1223,6 +1301,44 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "region-service"
+  /api/v1/clusters/{id}/availability:
+    get:
+      tags:
+      - "Availability"
+      summary: "Get the availability of a cluster"
+      description: "Returns the availability achieved, the error budget that is left, and the time that was not observed."
+      operationId: "getAvailability"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AvailabilityView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
   /api/v1/clusters/{id}/backups:
     get:
       tags:
@@ -4483,6 +4599,34 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "gateway-service"
+  /api/v1/gateway/outcomes:
+    get:
+      tags:
+      - "Gateway"
+      summary: "Get request outcomes"
+      description: "Returns the good and bad client requests in each recent second."
+      operationId: "getRequestOutcomes"
+      parameters:
+      - name: "seconds"
+        in: "query"
+        description: "Number of seconds. A gateway keeps at least 300."
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 60
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RequestOutcomesView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "gateway-service"
   /api/v1/gateway/traffic:
     get:
       tags:
@@ -4712,6 +4856,126 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "region-service"
+  /api/v1/incidents:
+    get:
+      tags:
+      - "Availability"
+      summary: "List incidents"
+      description: "Returns the outages of the last 400 days, with or without a failover, newest first."
+      operationId: "listIncidents"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Cursor from `next` of the previous page."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageIncidentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/incidents/{id}:
+    get:
+      tags:
+      - "Availability"
+      summary: "Get an incident"
+      description: "Includes the actions from the journal."
+      operationId: "getIncident"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+        description: "Incident ID, from the list of incidents."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IncidentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/incidents/{id}/postmortem:
+    get:
+      tags:
+      - "Availability"
+      summary: "Export an incident as Markdown"
+      description: "Returns a draft of a postmortem."
+      operationId: "getPostmortem"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+        description: "Incident ID, from the list of incidents."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            text/markdown:
+              schema:
+                type: "string"
+                format: "binary"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
   /api/v1/journal:
     get:
       tags:
@@ -6300,6 +6564,114 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "region-service"
+  /api/v1/receivers:
+    get:
+      tags:
+      - "Alerts"
+      summary: "List receivers"
+      description: "Returns all receivers on one page."
+      operationId: "listReceivers"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageReceiverView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/receivers/{id}:
+    get:
+      tags:
+      - "Alerts"
+      summary: "Get a receiver"
+      operationId: "getReceiver"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+        description: "Name of the receiver."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReceiverView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/receivers/{id}/test:
+    post:
+      tags:
+      - "Alerts"
+      summary: "Send a test notification"
+      description: "Sends a warning that fires and resolves at once, and returns the result of that delivery."
+      operationId: "testReceiver"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+        description: "Name of the receiver."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReceiverView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
   /api/v1/region-matrix:
     get:
       tags:
@@ -6938,6 +7310,41 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "failover-service"
+  /api/v1/risks:
+    get:
+      tags:
+      - "Alerts"
+      summary: "List current risks"
+      description: "Returns every condition of an enabled alert rule that holds now on one page, the most severe first. Includes those that are pending, silenced or suppressed, and firing alerts whose value cannot be measured."
+      operationId: "listRisks"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageRiskView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
   /api/v1/routing-controls:
     get:
       tags:
@@ -8639,6 +9046,7 @@ components:
           - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -8647,6 +9055,9 @@ components:
           - "DRILL_OBJECTIVE_MISSED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "The ID of the alert rule."
@@ -8684,6 +9095,7 @@ components:
           - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -8692,6 +9104,9 @@ components:
           - "DRILL_OBJECTIVE_MISSED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "Rule that fired."
@@ -8715,6 +9130,17 @@ components:
         summary:
           type: "string"
           description: "Description of the condition when the alert fired."
+        clusterLabels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Labels that the affected cluster had when the alert fired, such as its team."
+        nextCommand:
+          type: "string"
+          description: "Command to run first. It changes nothing."
+        consoleUrl:
+          type: "string"
+          description: "Link to the affected resource in the console."
         runbookUrl:
           type: "string"
           description: "Link to the rule's runbook."
@@ -8972,6 +9398,129 @@ components:
       - "sha256"
       - "url"
       description: "The file of a release."
+    AvailabilityObjective:
+      type: "object"
+      properties:
+        target:
+          type: "number"
+          format: "double"
+          maximum: 99.9999
+          minimum: 90
+          description: "Target in percent, such as `99.9`."
+        windowDays:
+          type: "integer"
+          format: "int32"
+          maximum: 90
+          minimum: 7
+          description: "Number of calendar days (UTC), including today, over which the target applies. Defaults to `30`."
+      required:
+      - "target"
+      description: "The availability that a cluster should achieve: the share of good requests for HTTP, and of writable time for PostgreSQL."
+    AvailabilityObjectivePatch:
+      type: "object"
+      properties:
+        target:
+          type:
+          - "number"
+          - "null"
+          format: "double"
+          maximum: 99.9999
+          minimum: 90
+          description: "Target in percent, such as `99.9`."
+        windowDays:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 90
+          minimum: 7
+          description: "Number of calendar days (UTC), including today, over which the target applies. Defaults to `30`."
+      description: "A merge patch of `AvailabilityObjective`. `null` resets a field."
+    AvailabilityView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        indicator:
+          type: "string"
+          enum:
+          - "REQUESTS"
+          - "WRITABLE_TIME"
+          description: "`REQUESTS` counts client requests on all gateways, and `WRITABLE_TIME` counts the milliseconds in which a database acknowledged commits."
+        target:
+          type: "number"
+          format: "double"
+          description: "Declared target in percent. Absent without an objective."
+        windowDays:
+          type: "integer"
+          format: "int32"
+          description: "Length of the window in days."
+        from:
+          type: "string"
+          format: "date-time"
+          description: "Start of the window, or of the measurements if that is later."
+        to:
+          type: "string"
+          format: "date-time"
+          description: "End of the latest measurement, or the current time if that is not recent."
+        availability:
+          type: "number"
+          format: "double"
+          description: "Percentage of the observed requests or time that was good. Absent if nothing was counted."
+        good:
+          type: "integer"
+          format: "int64"
+          description: "Number of good requests or milliseconds."
+        bad:
+          type: "integer"
+          format: "int64"
+          description: "Number of bad requests or milliseconds."
+        errorBudgetRemaining:
+          type: "number"
+          format: "double"
+          description: "Percentage of the error budget that is left, negative if it is exceeded. The budget is a share of what was observed so far. Absent without an objective or measurements."
+        unobserved:
+          type: "string"
+          example: "500ms"
+          description: "Time for which evidence is missing or incomplete. It counts as neither good nor bad."
+        days:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/AvailabilityViewAvailabilityPeriod"
+          description: "The days with measurements, oldest first."
+        minutes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/AvailabilityViewAvailabilityPeriod"
+          description: "The minutes of the last six hours with measurements, oldest first. Empty in lists."
+      description: "The availability of a cluster in the window of its objective, or in the last 30 days."
+    AvailabilityViewAvailabilityPeriod:
+      type: "object"
+      properties:
+        start:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        availability:
+          type: "number"
+          format: "double"
+          description: "Percentage that was good. Absent if nothing was counted."
+        good:
+          type: "integer"
+          format: "int64"
+          description: "Number of good requests or milliseconds."
+        bad:
+          type: "integer"
+          format: "int64"
+          description: "Number of bad requests or milliseconds."
+        observed:
+          type: "string"
+          example: "500ms"
+          description: "Time for which the evidence is complete."
+      description: "The availability in one day or minute."
     AzureContainer:
       type: "object"
       properties:
@@ -11720,7 +12269,21 @@ components:
         outage:
           type: "string"
           example: "500ms"
-          description: "Time from when the primary was last known to accept writes, or from the operator's request, to the first verified write on the new primary. Absent until then, and for a spare activation."
+          description: "Time for which no commit was acknowledged. Absent until the first verified write on the new primary, and for a spare activation. Without an `incident`, it is an upper bound: the time from when the primary was last known to accept writes, or from the operator's request."
+        outageUncertainty:
+          type: "string"
+          example: "500ms"
+          description: "The most by which `outage` can differ from the true time. Absent without an `incident`."
+        preparation:
+          type: "string"
+          example: "500ms"
+          description: "Time from the operator's request until writes stopped. Absent for an automatic failover."
+        incident:
+          type: "string"
+          description: "ID of the incident in which the outage was measured."
+        outcome:
+          type: "string"
+          description: "Why the failover was aborted or canceled. Absent otherwise."
         revisions:
           type: "array"
           items:
@@ -12104,6 +12667,30 @@ components:
           - "null"
           description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
       description: "A merge patch of `GcsBucket`. `null` resets a field."
+    Grant:
+      type: "object"
+      properties:
+        scope:
+          type: "string"
+          enum:
+          - "READ"
+          - "OPERATE"
+          - "ADMIN"
+          - "HEARTBEAT"
+          - "METRICS"
+          - "SERVICE"
+          - "GATEWAY"
+          - "AGENT"
+          - "GATEWAY_STATS"
+          - "NODE_CONTROL"
+          - "HOST_CONTROL"
+          description: "One of `READ`, `OPERATE`, `ADMIN` and `HEARTBEAT`."
+        clusterLabels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Labels that a cluster must all have; at least one."
+      description: "A scope that applies only to some clusters."
     GrpcCheck:
       type: "object"
       properties:
@@ -12787,6 +13374,22 @@ components:
           oneOf:
           - $ref: "#/components/schemas/PublicationPatch"
           - type: "null"
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+            pattern: "^[A-Za-z0-9._-]{1,63}$"
+          maxProperties: 16
+          description: "Labels that grants select, and that notifications carry, such as `team: shop`. Defaults to none."
+        availability:
+          description: "Availability objective, which enables the error budget and its alerts. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/AvailabilityObjectivePatch"
+          - type: "null"
         nodes:
           type:
           - "array"
@@ -12870,6 +13473,18 @@ components:
         publish:
           $ref: "#/components/schemas/Publication"
           description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            pattern: "^[A-Za-z0-9._-]{1,63}$"
+          maxProperties: 16
+          description: "Labels that grants select, and that notifications carry, such as `team: shop`. Defaults to none."
+        availability:
+          $ref: "#/components/schemas/AvailabilityObjective"
+          description: "Availability objective, which enables the error budget and its alerts. Defaults to none."
         nodes:
           type:
           - "array"
@@ -12881,6 +13496,64 @@ components:
       required:
       - "type"
       description: "A cluster of interchangeable HTTP servers, all of which serve unless they are spares."
+    IncidentView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Incident ID, formed from the cluster ID and the start in UTC, such as `db-20260301-120000`."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        state:
+          type: "string"
+          enum:
+          - "ONGOING"
+          - "RESOLVED"
+          description: "`ONGOING` until the cluster is seen to be available again."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Estimated start of the outage."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "Estimated end. Absent while it is ongoing."
+        outage:
+          type: "string"
+          example: "500ms"
+          description: "Time for which writes or most requests failed, up to the last observation. Excludes `preparation`."
+        uncertainty:
+          type: "string"
+          example: "500ms"
+          description: "The most by which `outage` can differ from the true time."
+        preparation:
+          type: "string"
+          example: "500ms"
+          description: "Time from the request for a switchover or manual failover until writes stopped. Absent otherwise."
+        cause:
+          type: "string"
+          description: "The component at fault, and what was seen of it."
+        impact:
+          type: "string"
+          description: "Human-readable effect on clients."
+        failedRequests:
+          type: "integer"
+          format: "int64"
+          description: "Number of bad requests. 0 for PostgreSQL."
+        failovers:
+          type: "array"
+          items:
+            type: "string"
+          description: "IDs of the failovers and switchovers during the outage."
+        actions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/JournalEventView"
+          description: "What Holdfast and operators did and saw around the outage, oldest first, as far as the journal still has it. At most 200 events. Empty in lists."
+      description: "An outage of a cluster, with or without a failover."
     InitdbOptions:
       type: "object"
       properties:
@@ -14175,6 +14848,18 @@ components:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
       description: "One page of a list."
+    PageAvailabilityView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/AvailabilityView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageBackup:
       type: "object"
       properties:
@@ -14283,6 +14968,18 @@ components:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
       description: "One page of a list."
+    PageIncidentView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/IncidentView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageJournalEventView:
       type: "object"
       properties:
@@ -14331,6 +15028,18 @@ components:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
       description: "One page of a list."
+    PageReceiverView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ReceiverView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageRegionView:
       type: "object"
       properties:
@@ -14338,6 +15047,18 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/RegionView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
+    PageRiskView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RiskView"
           description: "Items on this page."
         next:
           type: "string"
@@ -14778,6 +15499,22 @@ components:
           - "boolean"
           - "null"
           description: "Whether agents report the zones of their nodes. The declared `zone` then applies only to a node that is new or moves to another region. Defaults to `false`."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+            pattern: "^[A-Za-z0-9._-]{1,63}$"
+          maxProperties: 16
+          description: "Labels that grants select, and that notifications carry, such as `team: shop`. Defaults to none."
+        availability:
+          description: "Availability objective, which enables the error budget and its alerts. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/AvailabilityObjectivePatch"
+          - type: "null"
         nodes:
           type:
           - "array"
@@ -14888,6 +15625,18 @@ components:
         discoverZones:
           type: "boolean"
           description: "Whether agents report the zones of their nodes. The declared `zone` then applies only to a node that is new or moves to another region. Defaults to `false`."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            pattern: "^[A-Za-z0-9._-]{1,63}$"
+          maxProperties: 16
+          description: "Labels that grants select, and that notifications carry, such as `team: shop`. Defaults to none."
+        availability:
+          $ref: "#/components/schemas/AvailabilityObjective"
+          description: "Availability objective, which enables the error budget and its alerts. Defaults to none."
         nodes:
           type:
           - "array"
@@ -15608,6 +16357,30 @@ components:
       required:
       - "header"
       description: "Identifies clients by a header value."
+    ReceiverView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Name of the receiver."
+        type:
+          type: "string"
+          enum:
+          - "ALERTMANAGER"
+          - "WEBHOOK"
+          - "SLACK"
+          description: "Protocol."
+        state:
+          type: "string"
+          enum:
+          - "DELIVERED"
+          - "FAILING"
+          - "UNKNOWN"
+          description: "Result of the last delivery. `UNKNOWN` if the replica that serves the receiver has sent nothing."
+        error:
+          type: "string"
+          description: "Why the delivery failed. Absent unless it did."
+      description: "A receiver of alerts."
     RecoveryTarget:
       type: "object"
       properties:
@@ -16276,7 +17049,41 @@ components:
           items:
             $ref: "#/components/schemas/ReplicationViewStandby"
           description: "Replication state of each standby."
+        agents:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ReplicationViewAgentStatus"
+          description: "State of the agent of each node."
       description: "The replication lag of the standbys of a PostgreSQL cluster, as reported by the agents."
+    ReplicationViewAgentStatus:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID."
+        reachable:
+          type: "boolean"
+          description: "Whether the agent has responded."
+        postgres:
+          type: "string"
+          enum:
+          - "ABSENT"
+          - "STOPPED"
+          - "STARTING"
+          - "RUNNING"
+          - "CLOSED"
+          - "FENCED"
+          - "CRASHED"
+          description: "State of the server. Absent if the agent has not responded."
+        finding:
+          type: "string"
+          description: "What is wrong with the node. Absent if nothing is."
+        remedy:
+          type: "string"
+          description: "The safest next step. Absent without a finding."
+      description: "The state of one node's agent."
     ReplicationViewStandby:
       type: "object"
       properties:
@@ -16298,6 +17105,48 @@ components:
           type: "boolean"
           description: "Whether the standby is streaming WAL."
       description: "The replication status of one standby."
+    RequestOutcomesView:
+      type: "object"
+      properties:
+        global:
+          type: "boolean"
+          description: "Whether this gateway routes to regional gateways, which count the same requests again."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time from which the gateway has counted."
+        now:
+          type: "string"
+          format: "date-time"
+          description: "Current time on the gateway's clock."
+        clusters:
+          type: "object"
+          additionalProperties:
+            type: "array"
+            items:
+              $ref: "#/components/schemas/RequestOutcomesViewOutcomesInSecond"
+          description: "The seconds with requests, oldest first, by cluster."
+      description: "The client requests that one gateway has completed in each recent second."
+    RequestOutcomesViewOutcomesInSecond:
+      type: "object"
+      properties:
+        second:
+          type: "integer"
+          format: "int64"
+          description: "Seconds since 1970 on the gateway's clock."
+        good:
+          type: "integer"
+          format: "int64"
+          description: "Requests with a complete response below 500."
+        bad:
+          type: "integer"
+          format: "int64"
+          description: "Requests with a 5xx status, a gRPC server fault, a broken body or no response."
+        waitedMillis:
+          type: "integer"
+          format: "int64"
+          description: "Longest duration of a bad request, in milliseconds."
+      description: "The requests that ended in one second."
     Resources:
       type: "object"
       properties:
@@ -16547,6 +17396,64 @@ components:
           minimum: 0
           description: "Retries per second allowed regardless of traffic. Defaults to `3`."
       description: "A merge patch of `Retries`. `null` resets a field."
+    RiskView:
+      type: "object"
+      properties:
+        rule:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
+          - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "Rule whose condition holds."
+        severity:
+          type: "string"
+          enum:
+          - "WARNING"
+          - "CRITICAL"
+          description: "Severity of the rule."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Affected resource."
+        summary:
+          type: "string"
+          description: "What is wrong now."
+        nextCommand:
+          type: "string"
+          description: "Command to run first. It changes nothing."
+        runbookUrl:
+          type: "string"
+          description: "Link to the rule's runbook."
+        alert:
+          type: "integer"
+          format: "int64"
+          description: "ID of the firing alert. Absent while it is pending, or suppressed by its cause."
+      description: "A condition that holds now, whether or not its alert has fired."
     RolePatch:
       type: "object"
       properties:
@@ -17266,6 +18173,7 @@ components:
           - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -17274,6 +18182,9 @@ components:
           - "DRILL_OBJECTIVE_MISSED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "Rule that is silenced. Absent if all rules are."
@@ -17291,11 +18202,15 @@ components:
         startsAt:
           type: "string"
           format: "date-time"
-          description: "Start time."
+          description: "Start of the current or next period."
         endsAt:
           type: "string"
           format: "date-time"
-          description: "End time."
+          description: "End of that period."
+        repeatEvery:
+          type: "string"
+          example: "500ms"
+          description: "Time between the starts of two periods. Absent if there is only one."
         version:
           type: "integer"
           format: "int64"
@@ -17320,6 +18235,7 @@ components:
           - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -17328,6 +18244,9 @@ components:
           - "DRILL_OBJECTIVE_MISSED"
           - "DEPLOYMENT_FAILED"
           - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
           - "CONTROL_PLANE_DEGRADED"
           - "STORE_UNAVAILABLE"
           description: "Rule to silence. All rules by default."
@@ -17345,6 +18264,16 @@ components:
           x-min-duration: "1s"
           x-max-duration: "365d"
           description: "How long the silence lasts, up to `365d`."
+        startsAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time, at most a year ahead. Defaults to now."
+        repeatEvery:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1h"
+          x-max-duration: "365d"
+          description: "Repeats the silence at this interval until it is deleted, such as `7d`. Must be longer than `duration`. Defaults to no repetition."
         reason:
           type: "string"
           pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
@@ -17353,7 +18282,7 @@ components:
       required:
       - "duration"
       - "reason"
-      description: "A request for a silence that starts now."
+      description: "A request for a silence."
     SiteLoss:
       type: "object"
       properties:
@@ -17761,6 +18690,11 @@ components:
           example: "shop-1"
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Declared labels."
         members:
           type: "array"
           items:
@@ -18274,6 +19208,36 @@ components:
           maxLength: 4096
           description: "Text required in the response. Defaults to none, so connecting is sufficient."
       description: "A merge patch of `TcpCheck`. `null` resets a field."
+    TokenHolder:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "Name that the journal records."
+        scopes:
+          type: "array"
+          items:
+            type: "string"
+            enum:
+            - "READ"
+            - "OPERATE"
+            - "ADMIN"
+            - "HEARTBEAT"
+            - "METRICS"
+            - "SERVICE"
+            - "GATEWAY"
+            - "AGENT"
+            - "GATEWAY_STATS"
+            - "NODE_CONTROL"
+            - "HOST_CONTROL"
+          uniqueItems: true
+          description: "Scopes that apply to everything."
+        grants:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Grant"
+          description: "Scopes that apply only to clusters with certain labels."
+      description: "The name and permissions of a token's holder."
     VerificationReport:
       type: "object"
       properties:
@@ -18436,6 +19400,22 @@ components:
           oneOf:
           - $ref: "#/components/schemas/PublicationPatch"
           - type: "null"
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+            pattern: "^[A-Za-z0-9._-]{1,63}$"
+          maxProperties: 16
+          description: "Labels that grants select, and that notifications carry, such as `team: shop`. Defaults to none."
+        availability:
+          description: "Availability objective, which enables the error budget and its alerts. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/AvailabilityObjectivePatch"
+          - type: "null"
         nodes:
           type:
           - "array"
@@ -18522,6 +19502,18 @@ components:
         publish:
           $ref: "#/components/schemas/Publication"
           description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            pattern: "^[A-Za-z0-9._-]{1,63}$"
+          maxProperties: 16
+          description: "Labels that grants select, and that notifications carry, such as `team: shop`. Defaults to none."
+        availability:
+          $ref: "#/components/schemas/AvailabilityObjective"
+          description: "Availability objective, which enables the error budget and its alerts. Defaults to none."
         nodes:
           type:
           - "array"

@@ -61,6 +61,10 @@
       <artifactId>uplot</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>marked</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.webjars</groupId>
       <artifactId>webjars-locator-lite</artifactId>
     </dependency>
@@ -183,6 +187,10 @@
                   <includes>
                     <include>openapi.yaml</include>
                     <include>runbooks/*.md</include>
+                    <include>getting-started/*.md</include>
+                    <include>guides/*.md</include>
+                    <include>concepts/*.md</include>
+                    <include>reference/*.md</include>
                   </includes>
                 </resource>
               </resources>

@@ -21,6 +21,7 @@ tags:
   - {name: Clusters, description: Declare HTTP and PostgreSQL clusters with their routes and health checks.}
   - {name: Nodes, description: "Add, change and remove individual nodes."}
   - {name: Health, description: Find out why a node is healthy or unhealthy.}
+  - {name: Availability, description: "Compare availability with its objective, and review outages."}
   - {name: Alerts, description: "See what needs attention, silence alerts and tune their rules."}
   - {name: Operations, description: "Drain, enable and restart nodes, and track progress."}
   - {name: Failover, description: "Inspect or replace a primary, and read failover reports."}

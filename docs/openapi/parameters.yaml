@@ -12,8 +12,10 @@ path:
   evacuations: {description: "Evacuation ID, returned when the evacuation starts."}
   failovers: {description: "Failover ID, from the list of failovers."}
   hosts: {description: Host ID., example: host-1}
+  incidents: {description: "Incident ID, from the list of incidents."}
   instances: {description: Node ID of the instance.}
   nodes: {description: Node ID., example: node-1}
+  receivers: {description: Name of the receiver.}
   operations: {description: "Operation ID, returned when the operation starts."}
   regions: {description: Region ID., example: local}
   restores: {description: "Operation ID, returned when the restore starts."}

@@ -18,10 +18,10 @@ auth:
   # Increase this to rotate the generated tokens, without restarting a pod. The replaced tokens stay valid until the
   # next increase. See docs/guides/tokens.md.
   revision: 1
-  # More API tokens, each as {name, sha256, scopes}.
+  # More API tokens, each as {name, sha256, scopes}, and with clusterLabels for a team. See docs/guides/teams.md.
   tokens: []
-  # OpenID Connect: issuer, audience, clientId, loginScopes, nameClaim, rolesClaim, readRoles, operateRoles and
-  # adminRoles. See docs/guides/oidc.md.
+  # OpenID Connect: issuer, audience, clientId, loginScopes, nameClaim, rolesClaim, readRoles, operateRoles,
+  # adminRoles and grants. See docs/guides/oidc.md.
   oidc: {}
 
 # Existing Secrets whose keys declarations can refer to as secret-file:KEY. See docs/guides/secrets.md.

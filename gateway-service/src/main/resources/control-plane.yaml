@@ -23,6 +23,8 @@ server:
   port: ${holdfast.gateway.control-port}
   # On Kubernetes, Spring Boot would otherwise trust X-Forwarded-* headers from any client.
   forward-headers-strategy: none
+  # An access token lists the groups of its user.
+  max-http-request-header-size: 64KB
   netty:
     # Applies to connections with no in-flight request.
     idle-timeout: 75s
@@ -38,6 +40,10 @@ springdoc:
     url: /v3/api-docs
     disable-swagger-default-url: true
     persist-authorization: false
+    oauth:
+      client-id: ${holdfast.access.oidc.client-id:}
+      use-pkce-with-authorization-code-grant: true
+      scopes: [openid, profile]
     default-models-expand-depth: 0
     # Omits the top bar, whose logo has an inline style that the Content-Security-Policy blocks.
     layout: BaseLayout

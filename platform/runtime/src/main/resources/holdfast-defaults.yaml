@@ -17,6 +17,8 @@ spring:
         enabled: false
 server:
   shutdown: graceful
+  # An access token lists the groups of its user.
+  max-http-request-header-size: 64KB
   # On Kubernetes, Spring Boot would otherwise trust X-Forwarded-* headers from any client.
   forward-headers-strategy: none
   error:

@@ -89,6 +89,8 @@ public final class StoreFixtures {
                 base.restart(),
                 base.spares(),
                 base.publish(),
+                base.labels(),
+                base.availability(),
                 base.nodes());
     }
 

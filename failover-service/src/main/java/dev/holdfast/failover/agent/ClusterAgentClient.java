@@ -28,6 +28,8 @@ public final class ClusterAgentClient {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterAgentClient.class);
 
+    private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(3);
+
     private final AgentClientFactory clientFactory;
     private final LongSupplier nanoClock;
 
@@ -59,8 +61,21 @@ public final class ClusterAgentClient {
 
     /** Queries all agents and waits at most {@code timeout}. An agent that hangs is reported as an error. */
     public StatusResponses queryStatus(NodeAddresses addresses, Duration timeout) {
+        return queryStatus(addresses, timeout, clientFactory::clientFor);
+    }
+
+    /** Like {@link #queryStatus}, but also waits for an agent whose attempt to connect to its server must time out first. */
+    public StatusResponses diagnose(NodeAddresses addresses) {
+        return queryStatus(
+                addresses,
+                DIAGNOSIS_TIMEOUT,
+                address -> clientFactory.clientFor(address, DIAGNOSIS_TIMEOUT.plusSeconds(1)));
+    }
+
+    private StatusResponses queryStatus(
+            NodeAddresses addresses, Duration timeout, Function<Endpoint, AgentApi> clients) {
         long requestedAt = nanoClock.getAsLong();
-        Responses<AgentReport> results = callAll(addresses, timeout, clientFactory::clientFor, (node, agent) -> {
+        Responses<AgentReport> results = callAll(addresses, timeout, clients, (node, agent) -> {
             AgentReport report = agent.state(Optional.empty(), Optional.empty(), Optional.empty());
             if (!report.node().equals(node)) {
                 throw new RestClientException("the agent at this address belongs to node " + report.node());

@@ -16,7 +16,9 @@ import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.spare.SpareReconciler;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.access.ClusterOwnership;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.discovery.ServiceDirectory;
@@ -102,6 +104,11 @@ class FailoverConfiguration {
                 store,
                 ClusterState.EMPTY,
                 Thread.ofPlatform().name("cluster-state").daemon().factory());
+    }
+
+    @Bean
+    ClusterOwnership failoverOwnership() {
+        return new ClusterOwnership("failovers", (_, id) -> FailoverIds.parseClusterId(id));
     }
 
     @Bean

@@ -9,6 +9,7 @@ import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.signal.Gauges;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,6 +18,7 @@ import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,30 +34,30 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
 
     private final ClusterStateStore store;
     private final PlanCache plans;
-    private final MultiGauge ended;
-    private final MultiGauge passed;
-    private final MultiGauge rto;
-    private final MultiGauge rpo;
+    private final Gauges ended;
+    private final Gauges passed;
+    private final Gauges rto;
+    private final Gauges rpo;
     private volatile List<Signal> signals = List.of();
 
     public DrillMetrics(ClusterStateStore store, PlanCache plans, MeterRegistry meters) {
         this.store = store;
         this.plans = plans;
-        this.ended = MultiGauge.builder("holdfast.drill.last.timestamp")
+        this.ended = new Gauges(MultiGauge.builder("holdfast.drill.last.timestamp")
                 .description("When the last drill ended, since the Unix epoch")
                 .baseUnit("seconds")
-                .register(meters);
-        this.passed = MultiGauge.builder("holdfast.drill.last.passed")
+                .register(meters));
+        this.passed = new Gauges(MultiGauge.builder("holdfast.drill.last.passed")
                 .description("1 if the last drill succeeded and was not shown to miss an objective, otherwise 0")
-                .register(meters);
-        this.rto = MultiGauge.builder("holdfast.drill.last.rto")
+                .register(meters));
+        this.rto = new Gauges(MultiGauge.builder("holdfast.drill.last.rto")
                 .description("Recovery time that the last drill measured; NaN if its verdict is inconclusive")
                 .baseUnit("seconds")
-                .register(meters);
-        this.rpo = MultiGauge.builder("holdfast.drill.last.rpo")
+                .register(meters));
+        this.rpo = new Gauges(MultiGauge.builder("holdfast.drill.last.rpo")
                 .description("Data loss that the last drill measured; NaN if its verdict is inconclusive")
                 .baseUnit("seconds")
-                .register(meters);
+                .register(meters));
     }
 
     @Override
@@ -134,18 +136,18 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
         export(rpo, reports, report -> seconds(report.rpo()));
     }
 
-    private static void export(MultiGauge gauge, List<DrillReport> reports, Function<DrillReport, Number> value) {
-        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    private static void export(Gauges gauge, List<DrillReport> reports, Function<DrillReport, Number> value) {
+        Map<Tags, Number> rows = new HashMap<>();
         for (DrillReport report : reports) {
-            rows.add(MultiGauge.Row.of(
+            rows.put(
                     Tags.of(
                             "plan",
                             report.plan().value(),
                             "mode",
                             report.mode().name().toLowerCase(Locale.ROOT)),
-                    value.apply(report)));
+                    value.apply(report));
         }
-        gauge.register(rows, true);
+        gauge.set(rows);
     }
 
     private static boolean hasPassed(DrillReport report) {

@@ -9,6 +9,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.signal.Gauges;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -16,9 +17,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +36,7 @@ public final class ReadinessReconciler implements Reconciler<ReadinessReconciler
     private final ClusterStateStore store;
     private final PlanCache plans;
     private final ReadinessAssessor assessor;
-    private final MultiGauge gauge;
+    private final Gauges gauge;
     private final Map<Key, DrPlanReadiness.Status> statuses = new HashMap<>();
 
     public ReadinessReconciler(
@@ -45,9 +44,9 @@ public final class ReadinessReconciler implements Reconciler<ReadinessReconciler
         this.store = store;
         this.plans = plans;
         this.assessor = assessor;
-        this.gauge = MultiGauge.builder("holdfast.dr.plan.readiness")
+        this.gauge = new Gauges(MultiGauge.builder("holdfast.dr.plan.readiness")
                 .description("1 for the current readiness status of a DR plan, and 0 for the other statuses")
-                .register(meters);
+                .register(meters));
     }
 
     @Override
@@ -106,18 +105,18 @@ public final class ReadinessReconciler implements Reconciler<ReadinessReconciler
             statuses.keySet().removeIf(other -> other.plan().equals(key.plan()));
             statuses.put(key, status);
         });
-        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        Map<Tags, Number> rows = new HashMap<>();
         statuses.forEach((assessed, current) -> {
             for (DrPlanReadiness.Status status : DrPlanReadiness.Status.values()) {
-                rows.add(MultiGauge.Row.of(
+                rows.put(
                         Tags.of(
                                 "plan",
                                 assessed.plan().value(),
                                 "status",
                                 status.name().toLowerCase(Locale.ROOT)),
-                        status == current ? 1 : 0));
+                        status == current ? 1 : 0);
             }
         });
-        gauge.register(rows, true);
+        gauge.set(rows);
     }
 }

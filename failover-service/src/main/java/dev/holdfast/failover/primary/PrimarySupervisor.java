@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.failover.availability.decision.Writability;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.hook.HookDispatcher;
@@ -66,6 +67,10 @@ final class PrimarySupervisor implements AutoCloseable {
 
     private Optional<IdleDecision> lastIdle = Optional.empty();
     private String lastWaitReason = "";
+    private boolean sampled;
+
+    /** Set from the cluster's creation until it is first writable. The wait for its first standby is no outage. */
+    private boolean isBeingCreated;
 
     /** Work that runs in the background. It delays reconciliation only where hooks are declared to do so. */
     record BackgroundTasks(
@@ -140,10 +145,12 @@ final class PrimarySupervisor implements AutoCloseable {
             return reconcile(readState(), true, snapshot, context);
         }
         if (state.primary().isEmpty()) {
+            isBeingCreated = true;
             bootstrap(input, context);
             return false;
         }
         ClusterPrimary stored = state.primary().get();
+        sampleAvailability(stored, input);
         hooks.reconcile(stored, input.policy(), context);
         consistency.reconcile(stored, input, context);
         if (isAtRest(stored, input)
@@ -171,6 +178,19 @@ final class PrimarySupervisor implements AutoCloseable {
             lastIdle = Optional.of(new IdleDecision(stored, input));
         }
         return idle;
+    }
+
+    private void sampleAvailability(ClusterPrimary stored, PrimaryDecisionInput input) {
+        if (input.cluster().hibernates()) {
+            metrics.availability().suspend(cluster);
+        } else if (input.cluster().cluster().spec().hasAgents()) {
+            Writability sample = Writability.of(input.toSnapshot(stored), input.cluster());
+            isBeingCreated &= sample.state() != Writability.State.WRITABLE;
+            if (!isBeingCreated) {
+                sampled = true;
+                metrics.availability().sample(cluster, input.now(), sample);
+            }
+        }
     }
 
     /** Returns the cached state, unless this replica has read or committed a newer one. */
@@ -367,5 +387,8 @@ final class PrimarySupervisor implements AutoCloseable {
         hooks.close();
         consistency.close();
         metrics.remove(cluster);
+        if (sampled) {
+            metrics.availability().stopObserving(cluster);
+        }
     }
 }

@@ -10,6 +10,7 @@ import dev.holdfast.failover.promotion.reconfiguration.NodeMaintenancePlanner;
 import dev.holdfast.failover.promotion.reconfiguration.SyncQuorumPlanner;
 import dev.holdfast.failover.promotion.safety.CandidateSelector;
 import dev.holdfast.failover.promotion.safety.FailoverConditions;
+import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
 import dev.holdfast.failover.promotion.safety.SlotTracker;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -98,8 +99,10 @@ final class OperatorRequestValidator {
         if (conditions.record().phase() != FailoverPhase.STEADY || !conditions.isPrimaryRunningInEpoch()) {
             return rejection(
                     Rejection.Code.PRIMARY_UNHEALTHY,
-                    "a switchover requires a healthy primary, but " + conditions.primary()
-                            + " may have failed; consider a failover instead");
+                    "a switchover requires a healthy primary, but "
+                            + NodeDiagnosis.of(conditions, conditions.primary())
+                                    .map(diagnosis -> diagnosis + ". " + diagnosis.remedy())
+                                    .orElse(conditions.primary() + " may have failed"));
         }
         Set<NodeId> replicating = conditions.primaryState().guaranteedAndPotentialStandbys();
         List<NodeId> following = conditions.readyStandbys().stream()

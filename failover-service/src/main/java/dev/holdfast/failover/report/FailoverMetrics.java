@@ -1,5 +1,6 @@
 package dev.holdfast.failover.report;
 
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.model.alert.Signal;
@@ -33,6 +34,7 @@ public final class FailoverMetrics implements SignalSource {
 
     private final MeterRegistry registry;
     private final ClusterStateStore store;
+    private final AvailabilityRecorder availability;
     private final MaintenanceMetrics maintenance;
     private final ReplicationMetrics replication;
     private final ReadinessMetrics readiness;
@@ -47,7 +49,8 @@ public final class FailoverMetrics implements SignalSource {
      */
     private record TrackedCluster(AtomicLong epoch, Gauge gauge, Revision countedRevision) {}
 
-    public FailoverMetrics(MeterRegistry registry, ClusterStateStore store) {
+    public FailoverMetrics(MeterRegistry registry, ClusterStateStore store, AvailabilityRecorder availability) {
+        this.availability = availability;
         this.registry = registry;
         this.store = store;
         this.maintenance = new MaintenanceMetrics(registry);
@@ -71,6 +74,11 @@ public final class FailoverMetrics implements SignalSource {
             countEndedFailovers(stored, before.countedRevision());
             tracked.put(stored.cluster(), new TrackedCluster(before.epoch(), before.gauge(), stored.version()));
         }
+    }
+
+    /** Returns the recorder of the owned clusters' writable time. */
+    public AvailabilityRecorder availability() {
+        return availability;
     }
 
     /** Updates the replication lag of the standbys of an owned cluster for which it is known. */
@@ -193,8 +201,9 @@ public final class FailoverMetrics implements SignalSource {
                 .increment();
         report.outage()
                 .ifPresent(outage -> Timer.builder("holdfast.failover.outage")
-                        .description("Time from when the primary was last known to accept writes, or from the"
-                                + " operator's request, to the first verified write on the new primary")
+                        .description(
+                                "Upper bound of the write outage: time from when the primary was last known to accept writes, or from the"
+                                        + " operator's request, to the first verified write on the new primary")
                         .tag("cluster", cluster)
                         .tag("kind", kind)
                         .register(registry)

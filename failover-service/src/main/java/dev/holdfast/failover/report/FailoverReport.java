@@ -3,13 +3,17 @@ package dev.holdfast.failover.report;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.consistency.MemberState;
+import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.replication.ActiveFailover;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,8 +41,14 @@ import java.util.stream.Collectors;
  * @param rejoined replaced nodes that have rejoined, oldest first
  * @param verification results of the checks after promotion
  * @param phases phases in chronological order
- * @param outage time from when the primary was last known to accept writes, or from the operator's request, to the
- *     first verified write on the new primary. Absent until then, and for a spare activation.
+ * @param outage time for which no commit was acknowledged. Absent until the first verified write on the new primary, and
+ *     for a spare activation. Without an {@code incident}, it is an upper bound: the time from when the primary was last
+ *     known to accept writes, or from the operator's request.
+ * @param outageUncertainty the most by which {@code outage} can differ from the true time. Absent without an
+ *     {@code incident}.
+ * @param preparation time from the operator's request until writes stopped. Absent for an automatic failover.
+ * @param incident ID of the incident in which the outage was measured
+ * @param outcome why the failover was aborted or canceled. Absent otherwise.
  * @param revisions revisions of the related journal events
  */
 @RecordBuilder
@@ -63,6 +73,10 @@ public record FailoverReport(
         Optional<Verification> verification,
         List<Phase> phases,
         Optional<Duration> outage,
+        Optional<Duration> outageUncertainty,
+        Optional<Duration> preparation,
+        Optional<String> incident,
+        Optional<String> outcome,
         List<Long> revisions)
         implements FailoverReportCopy.With {
 
@@ -93,6 +107,38 @@ public record FailoverReport(
         return withState(state == State.COMPLETED && found.needsAttention() ? State.CONSISTENCY_CHECK_FAILED : state)
                 .withVerification(
                         Optional.of(new Verification(write, Optional.of(at), found.members(), found.checks())));
+    }
+
+    /** Returns whether the incident was ongoing at any time between the start of this failover and its verification. */
+    boolean overlaps(Incident other) {
+        Instant end = phases.stream()
+                .filter(phase -> phase.name().equals("recover"))
+                .map(Phase::startedAt)
+                .findFirst()
+                .or(() -> endedAt)
+                .orElse(Instant.MAX);
+        return other.cluster().equals(cluster)
+                && !other.startedAt().isAfter(end)
+                && (other.ongoing() || !other.until().isBefore(startedAt));
+    }
+
+    Optional<Duration> preparationBefore(Incident other) {
+        return Optional.of(Duration.between(startedAt, other.startedAt()).truncatedTo(ChronoUnit.MILLIS))
+                .filter(time -> suspectedAt.isEmpty() && !time.isNegative());
+    }
+
+    /** Replaces the bound from the journal by the measured outage, if one of the incidents has it. */
+    FailoverReport measuredBy(List<Incident> incidents) {
+        return incidents.stream()
+                .filter(this::overlaps)
+                .max(Comparator.comparing(Incident::duration))
+                .map(found -> with(copy -> {
+                    copy.incident(Optional.of(found.id())).preparation(preparationBefore(found));
+                    if (!found.ongoing() && !kind.equals(ActiveFailover.Kind.SPARE_ACTIVATION.name())) {
+                        copy.outage(Optional.of(found.duration())).outageUncertainty(Optional.of(found.uncertainty()));
+                    }
+                }))
+                .orElse(this);
     }
 
     /** Returns the epoch in which the failover started. */

@@ -232,6 +232,10 @@ final class FailoverReportBuilder {
                 buildPhases(all, ended),
                 Optional.ofNullable(newest.get(EventType.FAILOVER_RECOVERING))
                         .map(event -> millisBetween(outageStart, event.at())),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(last.entry().message()).filter(_ -> state == State.ABORTED || state == State.CANCELLED),
                 all.stream().map(event -> event.revision().value()).toList());
     }
 

@@ -3,9 +3,13 @@ package dev.holdfast.failover.report;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.FailoverIds;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
+import dev.holdfast.platform.store.AvailabilityHistory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -13,7 +17,9 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -28,14 +34,17 @@ import org.springframework.web.bind.annotation.RestController;
 class FailoverReportController {
 
     /** A failover has about eight events, so this covers several hundred failovers. */
-    private static final int MAX_EVENTS = 4_000;
+    static final int MAX_EVENTS = 4_000;
 
     private final ClusterStateStore store;
+    private final AvailabilityHistory history;
 
-    FailoverReportController(ClusterStateStore store) {
+    FailoverReportController(ClusterStateStore store, AvailabilityHistory history) {
         this.store = store;
+        this.history = history;
     }
 
+    @ChecksClusterAccess
     @GetMapping
     @Operation(operationId = "listFailovers", summary = "List failovers", description = """
             Returns up to a few hundred failovers, switchovers and spare activations from the journal, newest \
@@ -77,6 +86,21 @@ class FailoverReportController {
     }
 
     private List<FailoverReport> reports(Optional<ClusterId> cluster) {
-        return store.<List<FailoverReport>>read(view -> FailoverReportBuilder.read(view, cluster, MAX_EVENTS));
+        ClusterAccess access = ClusterAccess.current();
+        List<FailoverReport> reports = store.read(view -> access.merge(
+                view,
+                cluster,
+                each -> FailoverReportBuilder.read(view, each, MAX_EVENTS),
+                FailoverReport::firstRevision));
+        Map<ClusterId, List<Incident>> incidents = history
+                .incidents(
+                        reports.stream().map(FailoverReport::cluster).collect(Collectors.toSet()),
+                        Optional.empty(),
+                        MAX_EVENTS)
+                .stream()
+                .collect(Collectors.groupingBy(Incident::cluster));
+        return reports.stream()
+                .map(report -> report.measuredBy(incidents.getOrDefault(report.cluster(), List.of())))
+                .toList();
     }
 }

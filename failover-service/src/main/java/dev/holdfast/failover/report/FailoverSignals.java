@@ -2,6 +2,7 @@ package dev.holdfast.failover.report;
 
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.NodeId;
@@ -36,6 +37,9 @@ public record FailoverSignals(
     /** The last report of an unreachable agent says nothing about the present. */
     private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(30);
 
+    /** Exceeds the 5 s for which the agents of an idle cluster may hold a poll. */
+    private static final Duration MAX_AGENT_SILENCE = Duration.ofSeconds(7);
+
     /** Returns the measurements for alert rules. A node without a recent report has no measurements of its own. */
     public List<Signal> toSignals() {
         Map<String, String> cluster = Signal.labelsOf(snapshot.cluster().id());
@@ -48,8 +52,10 @@ public record FailoverSignals(
         signals.add(Signal.of(AlertType.REPLICATION_SLOT_LOST, cluster, lostSlots()));
         for (Node node : snapshot.nodes()) {
             NodeObservation report = reports.get(node.id());
+            if (snapshot.cluster().spec().hasAgents()) {
+                signals.add(agentSignal(node, Optional.ofNullable(report)));
+            }
             if (report == null || report.age().compareTo(MAX_REPORT_AGE) > 0) {
-                unreachableAgent(node).ifPresent(signals::add);
                 continue;
             }
             signals.add(Signal.of(AlertType.NODE_PROBLEM, Signal.labelsOf(node), problems(report)));
@@ -78,19 +84,21 @@ public record FailoverSignals(
                         && condition.node().equals(Optional.of(report.node())))
                 .map(FailoverReadiness.Condition::reason);
         return Optional.of(Stream.concat(reported, rejected)
-                        .map(problem -> "Node " + problem + ".")
+                        .map(problem -> "Node " + endSentence(problem))
                         .collect(Collectors.joining(" ")))
                 .filter(summary -> !summary.isEmpty());
     }
 
-    /** A server that passes its health checks without its agent raises no other alert. */
-    private Optional<Signal> unreachableAgent(Node node) {
-        return snapshot.healthOf(node.id())
-                .filter(health -> health.routable() && snapshot.cluster().spec().hasAgents())
-                .map(_ -> Signal.of(
-                        AlertType.NODE_PROBLEM,
-                        Signal.labelsOf(node),
-                        Optional.of("The agent of node " + node.id() + " is unreachable.")));
+    /** The summary is the agent's diagnosis even if the agent responds, so that the node's other alerts can quote it. */
+    private static Signal agentSignal(Node node, Optional<NodeObservation> report) {
+        Optional<Duration> silence =
+                report.map(NodeObservation::age).filter(age -> age.compareTo(MAX_AGENT_SILENCE) > 0);
+        boolean reachable = report.isPresent() && silence.isEmpty();
+        String summary = NodeDiagnosis.of(node.id(), report, reachable)
+                .map(diagnosis -> "Node " + diagnosis
+                        + silence.map(age -> " " + age.toSeconds() + " s ago").orElse("") + ". " + diagnosis.remedy())
+                .orElse("");
+        return new Signal(AlertType.AGENT_UNREACHABLE, Signal.labelsOf(node), reachable ? 0 : 1, summary);
     }
 
     /** Returns the slots of each node that has reported them recently. */
@@ -161,7 +169,11 @@ public record FailoverSignals(
     private String reasons(Predicate<FailoverReadiness.Condition> filter) {
         return readiness.conditions().stream()
                 .filter(filter)
-                .map(condition -> " " + condition.reason() + ".")
+                .map(condition -> " " + endSentence(condition.reason()))
                 .collect(Collectors.joining());
+    }
+
+    private static String endSentence(String text) {
+        return text.endsWith(".") ? text : text + ".";
     }
 }

@@ -21,6 +21,8 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.operation.api.OperationStarter;
 import dev.holdfast.platform.operation.api.OperationView;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -105,6 +107,7 @@ class RestoresController {
     }
 
     @PostMapping
+    @ChecksClusterAccess
     @Operation(operationId = "startRestore", summary = "Restore a cluster", description = """
             Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data \
             keeps serving until recovery has reached the target, and requires `confirm` except in a dry run or with \
@@ -118,6 +121,7 @@ class RestoresController {
                             + " cluster-not-ready, no-primary or operation-in-progress",
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> restore(@Valid @RequestBody RestoreRequest body, WriteRequest write) {
+        requireAccess(body);
         RestoreRequest request = write.dryRun()
                 ? new RestoreRequest(
                         body.cluster(),
@@ -241,6 +245,7 @@ class RestoresController {
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(
             operationId = "listRestores",
             summary = "List restores",
@@ -252,8 +257,12 @@ class RestoresController {
         return OperationView.page(
                 after,
                 limit,
-                before -> store.read(
-                        view -> view.operationsOfType(BackupOperations.RESTORE, cluster, before, limit + 1)));
+                before -> store.read(view -> ClusterAccess.current()
+                        .merge(
+                                view,
+                                cluster,
+                                each -> view.operationsOfType(BackupOperations.RESTORE, each, before, limit + 1),
+                                found -> found.version())));
     }
 
     @GetMapping("/{id}")
@@ -324,5 +333,19 @@ class RestoresController {
                 .filter(found -> found.type().equals(BackupOperations.RESTORE))
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.OPERATION_NOT_FOUND, "Restore " + id + " does not exist."));
+    }
+
+    /** A source without backups names a stanza in the target's repository, which may be that of any cluster. */
+    private void requireAccess(RestoreRequest request) {
+        ClusterAccess access = ClusterAccess.current();
+        access.require(store, request.cluster());
+        access.require(store, request.sourceCluster());
+        if (access.isLimited()
+                && !request.sourceCluster().equals(request.cluster())
+                && store.read(view -> view.cluster(request.sourceCluster()))
+                        .flatMap(BackupOperations::location)
+                        .isEmpty()) {
+            throw access.selection().denial("a source that declares no backups");
+        }
     }
 }

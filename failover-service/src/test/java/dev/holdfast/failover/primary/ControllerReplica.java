@@ -1,12 +1,14 @@
 package dev.holdfast.failover.primary;
 
 import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.UUID;
@@ -39,7 +41,8 @@ record ControllerReplica(ReconcilerRuntime runtime, ClusterStateReplica cache, C
                 cache,
                 new FailoverClients(agents, clusters.web, executor),
                 timings,
-                new FailoverMetrics(registry, clusters.store));
+                new FailoverMetrics(
+                        registry, clusters.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
         cache.start();
         controller.start();
         return new ControllerReplica(runtime, cache, controller);

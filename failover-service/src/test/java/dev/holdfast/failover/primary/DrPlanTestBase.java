@@ -4,6 +4,7 @@ import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.failover.drill.DrillActions;
 import dev.holdfast.failover.drill.DrillHandler;
@@ -61,6 +62,7 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
@@ -147,7 +149,7 @@ abstract class DrPlanTestBase {
             cache,
             new FailoverClients(clusters.agentClients, clusters.web, Runnable::run),
             new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
-            new FailoverMetrics(meters, store));
+            new FailoverMetrics(meters, store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
     private Controller<OperationId> engine = newEngine();
 
     @BeforeEach

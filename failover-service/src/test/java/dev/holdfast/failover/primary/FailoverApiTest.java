@@ -241,9 +241,9 @@ class FailoverApiTest extends FailoverApiTestBase {
         CLUSTERS.agent(db, "c").crash();
         assertRejected("/switchover", "{\"target\": \"%s-c\"}".formatted(db), "NO_CANDIDATE", "is unreachable");
         CLUSTERS.agent(db, "b").crash();
-        assertRejected("/failover", "{}", "TOO_FEW_STANDBYS", "must be detached");
+        assertRejected("/failover", "{}", "TOO_FEW_STANDBYS", "-b has an unreachable agent");
         CLUSTERS.agent(db, "a").crash();
-        assertRejected("/switchover", "{}", "PRIMARY_UNHEALTHY", "may have failed");
+        assertRejected("/switchover", "{}", "PRIMARY_UNHEALTHY", "-a has an unreachable agent");
         CLUSTERS.agent(db, "b").reconnect();
         CLUSTERS.agent(db, "b").state = PostgresState.RUNNING;
         CLUSTERS.agent(db, "c").reconnect();

@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.id.ClusterId;
@@ -17,6 +18,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -59,6 +61,11 @@ abstract class FailoverApiTestBase {
 
     @TestConfiguration(proxyBeanMethods = false)
     static class InMemoryStoreConfiguration {
+
+        @Bean
+        InMemoryAvailabilityHistory history() {
+            return new InMemoryAvailabilityHistory();
+        }
 
         @Bean
         InMemoryClusterStateStore store() {
@@ -123,7 +130,8 @@ abstract class FailoverApiTestBase {
                 replica,
                 new FailoverClients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
                 new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
-                new FailoverMetrics(registry, CLUSTERS.store));
+                new FailoverMetrics(
+                        registry, CLUSTERS.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
     }
 
     /** Runs the other controllers in the background until the next test starts. */

@@ -40,7 +40,8 @@ class FailoverRequestsTest extends FailoverApiTestBase {
         postAs("read", command, "{\"reason\": \"no\"}")
                 .andExpect(status().isForbidden())
                 .andExpect(jsonPath("$.code").value("forbidden"));
-        assertThat(revision()).isEqualTo(before);
+        assertThat(CLUSTERS.store.read(view -> view.eventsAfter(before, 10)).orElseThrow())
+                .allMatch(event -> event.entry().typeName().equals("ACCESS_DENIED"));
     }
 
     @Test

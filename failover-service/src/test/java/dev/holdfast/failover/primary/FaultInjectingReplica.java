@@ -2,6 +2,7 @@ package dev.holdfast.failover.primary;
 
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
@@ -11,6 +12,7 @@ import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -71,7 +73,8 @@ final class FaultInjectingReplica implements AutoCloseable {
                 cache,
                 new FailoverClients(factory, clusters.web, executor),
                 timings,
-                new FailoverMetrics(registry, clusters.store));
+                new FailoverMetrics(
+                        registry, clusters.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
         cache.start();
         controller.start();
     }

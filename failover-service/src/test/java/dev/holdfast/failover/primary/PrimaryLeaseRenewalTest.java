@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.failover.agent.AgentCommandDispatcher;
 import dev.holdfast.failover.agent.AgentStatusPoller;
 import dev.holdfast.failover.agent.PostgresDriver;
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.pooler.PoolerPauser;
@@ -23,6 +24,7 @@ import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Objects;
@@ -60,7 +62,10 @@ class PrimaryLeaseRenewalTest {
                                     new SimpleMeterRegistry()),
                             () -> ClusterState.EMPTY,
                             SecretFiles.NONE)),
-            new FailoverMetrics(new SimpleMeterRegistry(), clusters.store));
+            new FailoverMetrics(
+                    new SimpleMeterRegistry(),
+                    clusters.store,
+                    new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
 
     private Runnable beforeReconciling = () -> {};
     private long pausedNanos;

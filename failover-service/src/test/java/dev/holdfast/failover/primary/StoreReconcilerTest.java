@@ -91,7 +91,7 @@ class StoreReconcilerTest {
 
         assertThat(first.record().primary().fencingToken().epoch()).isEqualTo(2);
         assertThat(first.reconciler.signals())
-                .anyMatch(signal -> signal.summary().contains(A + " is unreachable"));
+                .anyMatch(signal -> signal.summary().contains(A + " has an unreachable agent"));
         clusters.store.endOutage();
         StoreJournal.controller(runtime, first.reconciler).runOnce();
         StoreJournal.controller(runtime, second.reconciler).runOnce();

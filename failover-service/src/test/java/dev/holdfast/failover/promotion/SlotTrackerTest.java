@@ -7,6 +7,7 @@ import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static dev.holdfast.failover.promotion.FailoverScenario.FENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
@@ -29,6 +30,7 @@ import dev.holdfast.model.replication.FailoverSlots;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -251,7 +253,10 @@ class SlotTrackerTest {
     @Test
     void exportsSlotsOnlyWhileTheyAreKnown() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        FailoverMetrics metrics = new FailoverMetrics(registry, new InMemoryClusterStateStore(() -> scenario.now));
+        FailoverMetrics metrics = new FailoverMetrics(
+                registry,
+                new InMemoryClusterStateStore(() -> scenario.now),
+                new AvailabilityRecorder(new InMemoryAvailabilityHistory()));
         metrics.updateSignals(observation());
         assertThat(registry.get("holdfast.replication.slot.retained")
                         .tags("node", "c", "slot", "cdc")

@@ -2,6 +2,7 @@ package dev.holdfast.failover.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -14,6 +15,7 @@ import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
@@ -33,7 +35,8 @@ class FailoverMetricsTest {
     private Instant now = Instant.parse("2026-01-02T03:04:05Z");
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> now);
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final FailoverMetrics metrics = new FailoverMetrics(registry, store);
+    private final FailoverMetrics metrics =
+            new FailoverMetrics(registry, store, new AvailabilityRecorder(new InMemoryAvailabilityHistory()));
 
     FailoverMetricsTest() {
         store.change(change -> {

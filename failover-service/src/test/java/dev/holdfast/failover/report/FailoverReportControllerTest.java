@@ -8,6 +8,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Instant;
 import java.util.Map;
@@ -21,7 +22,8 @@ class FailoverReportControllerTest {
 
     private final InMemoryClusterStateStore store =
             new InMemoryClusterStateStore(() -> Instant.parse("2026-01-02T03:04:05Z"));
-    private final FailoverReportController controller = new FailoverReportController(store);
+    private final FailoverReportController controller =
+            new FailoverReportController(store, new InMemoryAvailabilityHistory());
 
     private void start(String cluster, int epoch) {
         store.change(change -> {

@@ -3,6 +3,7 @@ package dev.holdfast.failover.spare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryTimings;
@@ -30,6 +31,7 @@ import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +72,10 @@ final class SpareFixtures {
                         Runnable::run),
                 () -> gateways,
                 TIMINGS,
-                new FailoverMetrics(runtime.meters(), runtime.store()));
+                new FailoverMetrics(
+                        runtime.meters(),
+                        runtime.store(),
+                        new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
     }
 
     /** Declares the N+1 cluster shop, in which shop-a and shop-b serve and shop-s is the spare. */

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,7 @@ public final class GatewayMeters {
             .toArray(Duration[]::new);
 
     private final MeterRegistry registry;
+    private final RequestOutcomes outcomes;
 
     // Cached, because a registry lookup builds and hashes the tags, which is too slow for every request.
     private final Map<RequestKey, Timer> requests = new ConcurrentHashMap<>();
@@ -42,6 +44,13 @@ public final class GatewayMeters {
 
     public GatewayMeters(MeterRegistry registry) {
         this.registry = registry;
+        this.outcomes = new RequestOutcomes(
+                () -> Instant.ofEpochMilli(registry.config().clock().wallTime()));
+    }
+
+    /** Returns the counts from which availability is computed. */
+    public RequestOutcomes outcomes() {
+        return outcomes;
     }
 
     /** Records a completed request and the node that responded. */
@@ -110,6 +119,7 @@ public final class GatewayMeters {
         requests.keySet().removeIf(key -> key.cluster().equals(cluster));
         latencies.remove(cluster);
         unforwarded.remove(cluster);
+        outcomes.remove(cluster);
         rejections.keySet().removeIf(rejection -> rejection.cluster().equals(cluster));
         remove("cluster", cluster.value());
     }

@@ -226,9 +226,10 @@ final class CachedRequest {
     private Mono<Void> serveCached(CachedResponse cached) {
         Duration remaining = remainingTtl(cached);
         String outcome = remaining.isPositive() ? "cached" : "stale";
-        return write(cached, CacheStatus.formatHit(remaining))
-                .doFinally(
-                        signal -> cache.meters().recordRequest(match.cluster().id(), outcome, now() - startedAt));
+        return write(cached, CacheStatus.formatHit(remaining)).doFinally(_ -> {
+            cache.meters().recordRequest(match.cluster().id(), outcome, now() - startedAt);
+            cache.meters().outcomes().recordGood(match.cluster().id());
+        });
     }
 
     private Duration remainingTtl(CachedResponse response) {

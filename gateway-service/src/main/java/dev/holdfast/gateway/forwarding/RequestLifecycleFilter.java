@@ -3,8 +3,10 @@ package dev.holdfast.gateway.forwarding;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.gateway.retry.AttemptFailure;
+import dev.holdfast.model.id.ClusterId;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.NettyWriteResponseFilter;
@@ -81,6 +83,7 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
             return;
         }
         long nanos = nanoClock.getAsLong() - request.startedAt();
+        recordAvailability(request, last, signal, nanos);
         if (last != null && request.hasResponse()) {
             meters.recordRequest(request.cluster().id(), last.target().id(), outcomeTag(last, signal), nanos);
             meters.recordLatency(request.cluster().id(), request.latencyNanos());
@@ -89,6 +92,27 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
             if (last == null && signal != SignalType.CANCEL) {
                 meters.recordUnforwarded(request.cluster().id());
             }
+        }
+    }
+
+    /** A request that failed through the fault of its client does not count. */
+    private void recordAvailability(ForwardedRequest request, @Nullable Attempt last, SignalType signal, long nanos) {
+        if (request.clientError() != null) {
+            return;
+        }
+        ClusterId cluster = request.cluster().id();
+        boolean responded = last != null && request.hasResponse();
+        if (!responded && signal == SignalType.CANCEL) {
+            meters.outcomes().recordAbandoned(cluster, nanos);
+        } else if (last == null
+                || !responded
+                || signal == SignalType.ON_ERROR
+                || last.rpcServerFault().isPresent()
+                || last.status().is5xxServerError()) {
+            // A stream that breaks has worked until now.
+            meters.outcomes().recordBad(cluster, responded && signal == SignalType.ON_ERROR ? 0 : nanos);
+        } else {
+            meters.outcomes().recordGood(cluster);
         }
     }
 

@@ -99,7 +99,8 @@ final class WarmUpCluster implements AutoCloseable {
                 newNode("healthy", healthy.port()),
                 newNode("unreachable", ((InetSocketAddress) unreachable.getLocalAddress()).getPort()),
                 newNode("failing", failing.port()));
-        FeedCluster.Status status = new FeedCluster.Status(false, false, List.of(), Optional.empty(), Optional.empty());
+        FeedCluster.Status status =
+                new FeedCluster.Status(false, false, List.of(), Optional.empty(), Optional.empty(), Map.of());
         return RoutingState.EMPTY
                 .withRevision(new Revision(1))
                 .withClusters(

@@ -5,6 +5,7 @@ import dev.holdfast.health.notification.NotificationSettings.Webhook;
 import dev.holdfast.model.journal.JournalEvent;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -130,8 +131,10 @@ public final class WebhookSender {
             response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             // The request timeout covers only the headers, so reading an endless body would block forever.
             response.body().close();
+        } catch (ConnectException e) {
+            // Its message is null.
+            throw new IOException("cannot connect; check the host and port of the URL, and that the receiver runs", e);
         } catch (IOException e) {
-            // The message of a ConnectException is null.
             throw new IOException(e.toString(), e);
         }
         requireSuccess(response);

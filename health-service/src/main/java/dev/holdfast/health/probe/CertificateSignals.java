@@ -20,7 +20,7 @@ final class CertificateSignals implements SignalSource {
 
     private static final Duration MIN_VALIDITY = Duration.ofMinutes(1);
 
-    private record SeenCertificate(Instant expiresAt, Instant outdatedAt) {}
+    private record SeenCertificate(CertificateValidity validity, Instant outdatedAt) {}
 
     private final InstantSource clock;
     private final Map<NodeId, SeenCertificate> certificates = new ConcurrentHashMap<>();
@@ -29,11 +29,11 @@ final class CertificateSignals implements SignalSource {
         this.clock = clock;
     }
 
-    void record(CheckTarget target, Instant expiresAt) {
+    void record(CheckTarget target, CertificateValidity certificate) {
         Duration validity =
                 target.check().interval().multipliedBy(VALID_FOR_CHECKS).plus(MIN_VALIDITY);
         certificates.put(
-                target.node(), new SeenCertificate(expiresAt, clock.instant().plus(validity)));
+                target.node(), new SeenCertificate(certificate, clock.instant().plus(validity)));
     }
 
     @Override
@@ -44,8 +44,9 @@ final class CertificateSignals implements SignalSource {
         certificates.forEach((node, seen) -> signals.add(new Signal(
                 AlertType.CERTIFICATE_EXPIRING,
                 Map.of(Signal.NODE, node.value()),
-                Duration.between(now, seen.expiresAt()).toDays(),
-                "The certificate of node %s is valid until %s.".formatted(node, seen.expiresAt()))));
+                seen.validity().scaledDaysLeft(now),
+                "The certificate of node %s is valid until %s."
+                        .formatted(node, seen.validity().until()))));
         return signals;
     }
 }

@@ -4,10 +4,10 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +24,7 @@ final class ConnectionState extends ChannelInboundHandlerAdapter {
     private final boolean requiresNewConnection;
     private volatile boolean accepted;
     private volatile Optional<String> partialResponse = Optional.empty();
-    private volatile Optional<Instant> certificateExpires = Optional.empty();
+    private volatile Optional<CertificateValidity> certificateValidity = Optional.empty();
 
     /** @param requiresNewConnection whether the check must prove that the node accepts new connections */
     ConnectionState(boolean requiresNewConnection) {
@@ -37,7 +37,7 @@ final class ConnectionState extends ChannelInboundHandlerAdapter {
 
     /** Called when the check reuses the connection of an earlier one. */
     void inheritFrom(ConnectionState earlier) {
-        certificateExpires = earlier.certificateExpires;
+        certificateValidity = earlier.certificateValidity;
     }
 
     /** Returns whether the node has accepted the connection. */
@@ -54,9 +54,9 @@ final class ConnectionState extends ChannelInboundHandlerAdapter {
         partialResponse = Optional.of(description);
     }
 
-    /** Returns when the node's certificate expires, or empty without TLS. */
-    Optional<Instant> certificateExpires() {
-        return certificateExpires;
+    /** Returns the validity of the node's certificate chain, or empty without TLS. */
+    Optional<CertificateValidity> certificateValidity() {
+        return certificateValidity;
     }
 
     @Override
@@ -66,19 +66,20 @@ final class ConnectionState extends ChannelInboundHandlerAdapter {
         if (tls != null) {
             tls.handshakeFuture().addListener(done -> {
                 if (done.isSuccess()) {
-                    certificateExpires = readCertificateExpiry(tls);
+                    certificateValidity = readValidity(tls);
                 }
             });
         }
         context.fireChannelActive();
     }
 
-    private static Optional<Instant> readCertificateExpiry(SslHandler tls) {
+    private static Optional<CertificateValidity> readValidity(SslHandler tls) {
         try {
-            Certificate peerCertificate = tls.engine().getSession().getPeerCertificates()[0];
-            return peerCertificate instanceof X509Certificate certificate
-                    ? Optional.of(certificate.getNotAfter().toInstant())
-                    : Optional.empty();
+            List<X509Certificate> chain = Stream.of(tls.engine().getSession().getPeerCertificates())
+                    .filter(X509Certificate.class::isInstance)
+                    .map(X509Certificate.class::cast)
+                    .toList();
+            return chain.isEmpty() ? Optional.empty() : Optional.of(CertificateValidity.ofChain(chain));
         } catch (SSLPeerUnverifiedException e) {
             log.debug("a node presented no certificate in a TLS check", e);
             return Optional.empty();

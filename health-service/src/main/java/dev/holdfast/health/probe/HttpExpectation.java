@@ -20,13 +20,15 @@ final class HttpExpectation {
 
     private final HttpCheck http;
     private final String requestSuffix;
+    private final String expectedStatus;
     private final BitSet statuses;
     private final Optional<Pattern> pattern;
 
     HttpExpectation(HealthCheck check) {
         http = check.http().orElse(HttpCheck.DEFAULT);
         requestSuffix = " from " + http.method() + " " + check.requestPath();
-        statuses = parseStatuses(check.expectedStatus().orElseThrow());
+        expectedStatus = check.expectedStatus().orElseThrow();
+        statuses = parseStatuses(expectedStatus);
         pattern = http.expectedPattern().map(Pattern::compile);
     }
 
@@ -38,7 +40,7 @@ final class HttpExpectation {
     ProbeOutput evaluate(int status, HttpHeaders headers) {
         String detail = status + requestSuffix;
         if (!statuses.get(status)) {
-            return ProbeOutput.unexpected(detail);
+            return ProbeOutput.unexpected(detail + ", but expectedStatus is " + expectedStatus);
         }
         for (Map.Entry<String, String> expected : http.expectedHeaders().entrySet()) {
             String value = headers.get(expected.getKey());

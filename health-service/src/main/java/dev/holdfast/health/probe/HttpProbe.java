@@ -48,7 +48,7 @@ final class HttpProbe implements ProtocolProbe {
                     return executeOnNewConnection(target, state);
                 }
                 state.inheritFrom(pooled.get().state());
-                return pooled.get().execute().onErrorResume(broken -> executeOnNewConnection(target, state));
+                return pooled.get().execute(state).onErrorResume(broken -> executeOnNewConnection(target, state));
             });
         });
     }
@@ -58,7 +58,7 @@ final class HttpProbe implements ProtocolProbe {
             ProbeConnection connection =
                     new ProbeConnection(target, channel, state, connectionLifetime(target.node()), pool);
             channel.pipeline().addLast(new ResponseDecoder(target), connection);
-            return connection.execute();
+            return connection.execute(state);
         });
     }
 

@@ -113,7 +113,7 @@ public final class NettyProber implements Prober {
                     .onErrorResume(failure -> Mono.just(classify(failure, check, state)))
                     .map(output -> {
                         Duration latency = Duration.ofNanos(nanoClock.getAsLong() - started);
-                        state.certificateExpires().ifPresent(expires -> certificates.record(target, expires));
+                        state.certificateValidity().ifPresent(validity -> certificates.record(target, validity));
                         ProbeOutput evaluated =
                                 output.outcome().isSuccess() ? applyThresholds(output, latency, check, state) : output;
                         return new ProbeResult(evaluated.outcome(), clock.instant(), latency, evaluated.detail());
@@ -137,7 +137,8 @@ public final class NettyProber implements Prober {
     private ProbeOutput applyThresholds(
             ProbeOutput success, Duration latency, HealthCheck check, ConnectionState state) {
         ProbeOutput output = check.certificate()
-                .flatMap(certificate -> state.certificateExpires()
+                .flatMap(certificate -> state.certificateValidity()
+                        .map(CertificateValidity::until)
                         .map(expires -> CertificateExpiryRule.evaluate(success, certificate, expires, clock.instant())))
                 .orElse(success);
         boolean slow = check.degradedAfter()

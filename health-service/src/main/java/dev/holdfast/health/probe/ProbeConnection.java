@@ -54,6 +54,10 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
     private ProbeOutput head;
 
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+
+    /** The state of the check in flight. {@link #state} is that of the check that opened the connection. */
+    private ConnectionState current;
+
     private int bodyLength;
     private boolean keepAlive;
     private boolean hasResponded;
@@ -65,6 +69,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.target = target;
         this.channel = channel;
         this.state = state;
+        this.current = state;
         this.pool = pool;
         this.request = ProbeRequestEncoder.encode(target);
         this.expected = new HttpExpectation(target.check());
@@ -90,9 +95,12 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
      * Sends one request on subscription. Only one request may be in flight. Connection failures are signaled as errors
      * and close the connection.
      */
-    Mono<ProbeOutput> execute() {
+    Mono<ProbeOutput> execute(ConnectionState check) {
         Mono<Response> response = Mono.create(sink -> {
-            channel.eventLoop().execute(() -> sendRequest(sink));
+            channel.eventLoop().execute(() -> {
+                current = check;
+                sendRequest(sink);
+            });
             sink.onCancel(() -> channel.eventLoop().execute(() -> cancel(sink)));
         });
         return expected.readsBody()
@@ -159,6 +167,8 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (!output.outcome().isSuccess()) {
             keepAlive = false;
             complete(output);
+        } else {
+            current.setPartialResponse("status " + status.code() + " and the start of a body");
         }
     }
 

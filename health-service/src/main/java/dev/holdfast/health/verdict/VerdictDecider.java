@@ -2,8 +2,12 @@ package dev.holdfast.health.verdict;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.NodeOpinion;
+import dev.holdfast.model.health.Opinion;
+import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.Revision;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -24,7 +28,8 @@ public final class VerdictDecider {
             return transitionTo(HealthStatus.HEALTHY, snapshot, tally, tally.describe());
         }
         if (tally.down() >= tally.quorum()) {
-            return transitionTo(HealthStatus.UNHEALTHY, snapshot, tally, tally.describe());
+            return transitionTo(
+                    HealthStatus.UNHEALTHY, snapshot, tally, lastFailure(snapshot, tally) + tally.describe());
         }
         if (!tally.hasQuorum()) {
             String reason = "%d of %d observers can vote, but quorum is %d; the last decision is retained"
@@ -32,6 +37,17 @@ public final class VerdictDecider {
             return transitionTo(HealthStatus.UNKNOWN, snapshot, tally, reason);
         }
         return new VerdictDecision(tally, "no majority: " + tally.describe(), Optional.empty());
+    }
+
+    /** Returns the result of the latest check that made a voter's opinion DOWN, as the start of a reason. */
+    private static String lastFailure(VerdictSnapshot snapshot, VoteTally tally) {
+        return snapshot.opinions().stream()
+                .filter(opinion ->
+                        opinion.opinion() == Opinion.DOWN && tally.voters().contains(opinion.observer()))
+                .map(NodeOpinion::evidence)
+                .max(Comparator.comparing(ProbeResult::at).thenComparing(ProbeResult::detail))
+                .map(result -> "check failed: " + result.detail() + "; ")
+                .orElse("");
     }
 
     private static VerdictDecision transitionTo(

@@ -139,8 +139,9 @@ class AlertDeliveryTest {
                         .path("text")
                         .asString())
                 .hasLineCount(20)
-                .startsWith(
-                        "*CRITICAL* [prod] a &lt; b &amp; b &gt; c <https://holdfast.example/runbooks/backups-degraded.md|Runbook>\n");
+                .startsWith("*CRITICAL* [prod] a &lt; b &amp; b &gt; c Next: `holdfast get backups --cluster shop`"
+                        + " <https://holdfast.example/#/clusters/shop|Console>"
+                        + " <https://holdfast.example/runbooks/backups-degraded.md|Runbook>\n");
         world.run(5);
         assertThat(JSON.readTree(receiver.requests().getLast().body())
                         .path("text")

@@ -56,7 +56,8 @@ class AlertEvaluationTest {
 
         world.run(10);
         assertThat(world.firing()).singleElement().satisfies(alert -> {
-            assertThat(alert.summary()).isEqualTo("Node shop-0 of cluster shop is down.");
+            assertThat(alert.summary())
+                    .isEqualTo("Node shop-0 of cluster shop is down. shop-0 at 127.0.0.1:8081: test.");
             assertThat(alert.labels()).isEqualTo(Map.of("region", "east", "cluster", "shop", "node", "shop-0"));
         });
         assertThat(world.meters
@@ -397,7 +398,10 @@ class AlertEvaluationTest {
 
         assertThat(world.firing())
                 .extracting(Alert::summary)
-                .containsExactly("Failover of cluster shop is blocked: no standby responds.");
+                .singleElement()
+                .asString()
+                .startsWith("Failover of cluster shop is blocked: no standby responds. Start or resume the agents")
+                .doesNotContain("allowDataLoss");
     }
 
     @Test

@@ -143,6 +143,7 @@ final class AlertFixture implements ReplicaReports {
                         "operator",
                         now,
                         now.plus(duration),
+                        Optional.empty(),
                         Revision.NONE)));
     }
 

@@ -25,7 +25,7 @@ class CertificateSignalsTest {
                 new Endpoint("127.0.0.1", 443),
                 HealthCheck.DEFAULT,
                 NodeTls.DEFAULT);
-        signals.record(target, now.plus(Duration.ofHours(100)));
+        signals.record(target, new CertificateValidity(Instant.EPOCH, now.plus(Duration.ofHours(100))));
         assertThat(signals.signals()).extracting(Signal::value).containsExactly(4L);
 
         now = now.plus(Duration.ofMinutes(5));

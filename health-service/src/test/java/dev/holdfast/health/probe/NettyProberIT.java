@@ -98,7 +98,7 @@ class NettyProberIT {
     void otherStatusIsUnexpectedResponse() throws IOException {
         ProbeResult result = probe(serve(respondWith(503, "no")), http("/", "200"));
         assertThat(result.outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
-        assertThat(result.detail()).isEqualTo("503 from GET /");
+        assertThat(result.detail()).isEqualTo("503 from GET /, but expectedStatus is 200");
         assertThat(probe(serve(respondWith(503, "yes")), http("/", "503")).outcome())
                 .isEqualTo(ProbeOutcome.SUCCESS);
     }
@@ -149,16 +149,16 @@ class NettyProberIT {
     }
 
     @Test
-    void timesOutOnStalledBody() throws IOException {
+    void reportsTheStatusOfAStalledBody() throws IOException {
         int port = serve(exchange -> {
             exchange.sendResponseHeaders(200, 100);
             exchange.getResponseBody().write(1);
             exchange.getResponseBody().flush();
             await(done);
         });
-        assertThat(probe(port, check(CheckType.HTTP, "/", "200", true, SHORT_TIMEOUT))
-                        .outcome())
-                .isEqualTo(ProbeOutcome.TIMEOUT);
+        ProbeResult result = probe(port, check(CheckType.HTTP, "/", "200", true, SHORT_TIMEOUT));
+        assertThat(result.outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
+        assertThat(result.detail()).contains("200", "body");
     }
 
     @Test

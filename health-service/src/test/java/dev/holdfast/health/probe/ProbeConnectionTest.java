@@ -50,7 +50,7 @@ class ProbeConnectionTest {
 
     private Disposable sendRequest() {
         Disposable subscription = connection
-                .execute()
+                .execute(connection.state())
                 .map(ProbeOutput::detail)
                 .subscribe(result::set, failure -> result.set(failure.toString()));
         channel.runPendingTasks();
@@ -143,7 +143,7 @@ class ProbeConnectionTest {
         receive("HTTP/1.1 103 Early Hints\r\nLink: </style.css>\r\n\r\n");
         assertThat(result).hasValue("nothing yet");
         receive("HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n");
-        assertThat(result).hasValue("503 from GET /");
+        assertThat(result.get()).startsWith("503 from GET /, but expectedStatus is ");
         assertThat(channel.isOpen())
                 .as("the connection is not reused after a failed check")
                 .isFalse();

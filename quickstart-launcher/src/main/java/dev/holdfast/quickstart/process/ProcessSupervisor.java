@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessSupervisor implements AutoCloseable {
 
-    /** Users can add alert receivers and an identity provider. Other settings could break the quickstart's own. */
-    private static final Pattern INHERITED_VARIABLES =
-            Pattern.compile("PATH|HOME|USER|LANG|LC_ALL|TZ|TMPDIR|HOLDFAST_(ALERTS_RECEIVERS|ACCESS_OIDC)_.*");
+    /** Users can add receivers, an identity provider and secret files. Other settings could conflict. */
+    private static final Pattern INHERITED_VARIABLES = Pattern.compile(
+            "PATH|HOME|USER|LANG|LC_ALL|TZ|TMPDIR|HOLDFAST_(ALERTS_RECEIVERS|ACCESS_OIDC|SECRETFILES)_.*");
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 

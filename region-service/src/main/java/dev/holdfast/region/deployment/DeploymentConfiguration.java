@@ -1,7 +1,9 @@
 package dev.holdfast.region.deployment;
 
 import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.access.ClusterOwnership;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.discovery.ServiceDirectory;
@@ -15,11 +17,13 @@ import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.deployment.host.HostAgentClients;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.kubernetes.KubernetesSettings;
+import dev.holdfast.region.deployment.model.DeploymentId;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -40,6 +44,14 @@ class DeploymentConfiguration {
     private static final int SUFFIX_BASE = 36;
 
     /** Runs each call on a virtual thread; the number of hosts and gateways bounds the concurrency. */
+    @Bean
+    ClusterOwnership deploymentOwnership() {
+        return new ClusterOwnership(
+                "deployments",
+                (_, id) ->
+                        Optional.of(new ClusterId(new DeploymentId(id).value().replaceFirst("-\\d+$", ""))));
+    }
+
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService deploymentCalls() {
         return Executors.newThreadPerTaskExecutor(

@@ -4,6 +4,9 @@ import dev.holdfast.api.JournalEventView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -39,6 +42,7 @@ class JournalController {
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+    @ChecksClusterAccess
     @Operation(operationId = "listEvents", summary = "List events", description = "Returns the newest events first.")
     Page<JournalEventView> events(
             @ParameterObject JournalQuery query,
@@ -46,8 +50,13 @@ class JournalController {
             @Parameter(description = "Returns events older than this revision. Use `next` of the previous page.")
                     @RequestParam
                     Optional<@Min(0) Long> after) {
-        List<JournalEvent> events =
-                store.read(view -> view.journal(query.toFilter(), after.map(Revision::new), limit + 1));
+        JournalFilter filter = query.toFilter();
+        List<JournalEvent> events = store.read(view -> ClusterAccess.current()
+                .merge(
+                        view,
+                        filter.cluster(),
+                        cluster -> view.journal(filter.withCluster(cluster), after.map(Revision::new), limit + 1),
+                        JournalEvent::revision));
         List<JournalEventView> page =
                 events.stream().limit(limit).map(JournalEventView::of).toList();
         return new Page<>(
@@ -56,6 +65,7 @@ class JournalController {
     }
 
     @GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+    @ChecksClusterAccess
     @Operation(operationId = "streamEvents", summary = "Stream events", description = """
             Sends server-sent events named `journal`, with the revision as ID. Resume with `Last-Event-ID` or \
             `after`; otherwise the stream starts now. A `gap` event reports pruned events. The server closes the \

@@ -1,9 +1,11 @@
 package dev.holdfast.region.journal;
 
 import dev.holdfast.api.JournalEventView;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
@@ -38,6 +41,7 @@ final class JournalStream {
     private final JournalSettings settings;
     private final LongSupplier nanoClock;
     private final JournalFilter filter;
+    private final ClusterAccess access;
     private final SseEmitter emitter;
     private final CountDownLatch ended = new CountDownLatch(1);
     private Revision position;
@@ -48,12 +52,14 @@ final class JournalStream {
             JournalSettings settings,
             LongSupplier nanoClock,
             JournalFilter filter,
+            ClusterAccess access,
             Revision start,
             SseEmitter emitter) {
         this.store = store;
         this.settings = settings;
         this.nanoClock = nanoClock;
         this.filter = filter;
+        this.access = access;
         this.position = start;
         this.emitter = emitter;
         emitter.onCompletion(ended::countDown);
@@ -120,13 +126,15 @@ final class JournalStream {
     }
 
     /** The events after the current position. {@code events} is empty if some of them are no longer available. */
-    private record Batch(Optional<List<JournalEvent>> events, Revision newest) {}
+    private record Batch(
+            Optional<List<JournalEvent>> events, Revision newest, Predicate<Optional<ClusterId>> allowed) {}
 
     private Batch readNextBatch(StateView view) {
         Revision newest = view.revision();
         // A store that was restored from a backup can be behind the position of the client.
         boolean storeIsBehind = position.isAfter(newest);
-        return new Batch(storeIsBehind ? Optional.empty() : view.eventsAfter(position, BATCH_SIZE), newest);
+        return new Batch(
+                storeIsBehind ? Optional.empty() : view.eventsAfter(position, BATCH_SIZE), newest, access.filter(view));
     }
 
     private void send(Batch batch) throws IOException {
@@ -138,7 +146,7 @@ final class JournalStream {
             return;
         }
         for (JournalEvent event : batch.events().get()) {
-            if (filter.matches(event)) {
+            if (filter.matches(event) && batch.allowed().test(event.entry().cluster())) {
                 send(SseEmitter.event()
                         .id(event.revision().toString())
                         .name("journal")

@@ -4,6 +4,7 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;
@@ -53,7 +54,8 @@ final class JournalStreamManager implements SmartLifecycle {
         }
         // The stream enforces its own maximum duration, because a container timeout would end it with an error.
         SseEmitter emitter = new SseEmitter(0L);
-        JournalStream stream = new JournalStream(store, settings, nanoClock, filter, start, emitter);
+        JournalStream stream =
+                new JournalStream(store, settings, nanoClock, filter, ClusterAccess.current(), start, emitter);
         open.add(stream);
         threads.newThread(() -> {
                     try {

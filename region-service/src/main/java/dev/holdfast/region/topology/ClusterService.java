@@ -14,6 +14,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -30,6 +31,7 @@ import dev.holdfast.region.declaration.ExistingResources;
 import dev.holdfast.region.declaration.NodeMapper;
 import dev.holdfast.region.declaration.ObjectsValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
+import dev.holdfast.region.declaration.TeamLimits;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import dev.holdfast.region.deployment.model.Instance;
@@ -104,6 +106,7 @@ final class ClusterService {
     ResponseEntity<ClusterView> declare(
             StateChange change, Preconditions preconditions, ClusterId id, Validated submitted, Overrides overrides) {
         Optional<Cluster> existing = change.cluster(id);
+        existing.ifPresent(_ -> ClusterAccess.current().require(change, id));
         preconditions.require("cluster " + id, existing.map(Cluster::version));
         Violations violations = new Violations();
         submitted.errors().forEach(error -> violations.add(error.field(), error.message()));
@@ -114,6 +117,14 @@ final class ClusterService {
                         before.map(ClusterSnapshot::nodes).orElse(List.of())),
                 existing.map(cluster -> toDeclaration(cluster, List.of())),
                 violations);
+        ClusterAccess access = ClusterAccess.current();
+        if (access.isLimited()) {
+            // The later checks describe the other clusters that a declaration conflicts with.
+            violations.throwIfAny();
+            List<Cluster> clusters = change.clusters();
+            TeamLimits.checkCluster(access.selection(), clusters, id, declared);
+            TeamLimits.checkNodes(access.selection(), clusters, change.nodes(), id, declared.nodes());
+        }
         Set<NodeId> dynamicNodes =
                 dynamicNodeIds(change, id, before.map(ClusterSnapshot::nodes).orElse(List.of()));
         ClusterValidator.check(

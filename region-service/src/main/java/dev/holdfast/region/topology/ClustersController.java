@@ -9,6 +9,8 @@ import dev.holdfast.api.Page;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.declaration.OwnerClaim;
 import dev.holdfast.platform.declaration.Ownership;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -63,13 +65,19 @@ class ClustersController {
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(operationId = "listClusters", summary = "List clusters", description = "Sorted by ID.")
     Page<ClusterView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<ClusterId> after) {
         return store.read(view -> {
             Page<Cluster> page = Pagination.page(
-                    view.clusters(), cluster -> cluster.id().value(), after.map(ClusterId::value), limit);
+                    view.clusters().stream()
+                            .filter(ClusterAccess.current()::allows)
+                            .toList(),
+                    cluster -> cluster.id().value(),
+                    after.map(ClusterId::value),
+                    limit);
             return Pagination.map(page, cluster -> ClusterService.toView(view, cluster));
         });
     }
@@ -78,7 +86,11 @@ class ClustersController {
     @Operation(operationId = "getCluster", summary = "Get a cluster", description = """
             Returns the declaration and the state of each node. The ETag is the version of the declaration.""")
     ClusterView get(@PathVariable ClusterId id, HttpServletResponse response) {
-        ClusterView cluster = store.read(view -> ClusterService.toView(view, ClusterService.require(view, id)));
+        ClusterView cluster = store.read(view -> {
+            Cluster found = ClusterService.require(view, id);
+            ClusterAccess.current().require(view, id);
+            return ClusterService.toView(view, found);
+        });
         return ResourceResponses.withEtag(response, cluster.version(), cluster);
     }
 

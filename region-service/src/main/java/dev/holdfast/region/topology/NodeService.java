@@ -16,6 +16,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -30,6 +31,7 @@ import dev.holdfast.region.declaration.PostgresValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
 import dev.holdfast.region.declaration.PublicationValidator;
 import dev.holdfast.region.declaration.SpareValidator;
+import dev.holdfast.region.declaration.TeamLimits;
 import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.request.DocumentProcessor;
@@ -94,6 +96,12 @@ final class NodeService {
             NodeSpec declared,
             Optional<String> forceReason) {
         Optional<Node> existing = change.node(id);
+        ClusterAccess access = ClusterAccess.current();
+        existing.ifPresent(node -> access.require(change, node.cluster()));
+        declared.cluster().filter(_ -> access.isLimited()).ifPresent(owner -> {
+            access.require(change, owner);
+            TeamLimits.checkNodes(access.selection(), change.clusters(), change.nodes(), owner, List.of(declared));
+        });
         preconditions.require("node " + id, existing.map(Node::version));
         Violations violations = documents.validate(declared);
         Optional<Cluster> cluster = declared.cluster().flatMap(change::cluster);

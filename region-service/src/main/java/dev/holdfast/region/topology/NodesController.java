@@ -13,7 +13,10 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
@@ -72,6 +75,7 @@ class NodesController {
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(operationId = "listNodes", summary = "List nodes", description = "Sorted by ID.")
     Page<NodeView> list(
             @RequestParam Optional<ClusterId> cluster,
@@ -97,7 +101,11 @@ class NodesController {
     @GetMapping("/{id}")
     @Operation(operationId = "getNode", summary = "Get a node")
     NodeView get(@PathVariable NodeId id, HttpServletResponse response) {
-        NodeView node = store.read(view -> NodeService.toView(view, NodeService.require(view, id)));
+        NodeView node = store.read(view -> {
+            Node found = NodeService.require(view, id);
+            ClusterAccess.current().require(view, found.cluster());
+            return NodeService.toView(view, found);
+        });
         return ResourceResponses.withEtag(response, node.version(), node);
     }
 
@@ -200,6 +208,7 @@ class NodesController {
 
     private static List<NodeView> allNodeViews(StateView view) {
         return ClusterStateReplica.readAll(view).clusters().values().stream()
+                .filter(snapshot -> ClusterAccess.current().allows(snapshot.cluster()))
                 .map(CurrentHealth.of(view))
                 .flatMap(snapshot -> snapshot.nodes().stream().map(node -> TopologyStatus.nodeView(node, snapshot)))
                 .sorted(Comparator.comparing(NodeView::id))

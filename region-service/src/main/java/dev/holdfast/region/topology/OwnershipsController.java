@@ -1,12 +1,16 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.Page;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.declaration.Ownership;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -32,12 +36,17 @@ class OwnershipsController {
     record OwnershipView(String kind, String id, String owner) {}
 
     @GetMapping("/api/v1/ownerships")
+    @ChecksClusterAccess
     @Operation(operationId = "listOwnerships", summary = "List owned resources", description = """
             Returns the regions, clusters and DR plans that were declared with `owner`, on one page.""")
     Page<OwnershipView> list(
             @Parameter(description = "Only the resources of this owner.") @RequestParam Optional<String> owner) {
+        Predicate<Optional<ClusterId>> allowed = store.read(ClusterAccess.current()::filter);
         return new Page<>(
                 store.read(view -> view.resources(Ownership.TYPE)).stream()
+                        .filter(ownership -> allowed.test(Optional.of(ownership.id())
+                                .filter(_ -> ownership.kind().equals(Ownership.CLUSTER))
+                                .map(ClusterId::new)))
                         .filter(ownership -> owner.isEmpty() || owner.get().equals(ownership.owner()))
                         .map(ownership -> new OwnershipView(ownership.kind(), ownership.id(), ownership.owner()))
                         .toList(),

@@ -6,6 +6,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,8 +26,8 @@ class JournalStreamTerminationTest {
 
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> Instant.EPOCH);
     private final SseEmitter emitter = new SseEmitter(0L);
-    private final JournalStream stream =
-            new JournalStream(store, SETTINGS, System::nanoTime, JournalFilter.ALL, Revision.NONE, emitter);
+    private final JournalStream stream = new JournalStream(
+            store, SETTINGS, System::nanoTime, JournalFilter.ALL, ClusterAccess.ALL, Revision.NONE, emitter);
 
     @Test
     void clientDisconnectIsNotLoggedAsError(CapturedOutput output) {

@@ -141,7 +141,8 @@ class NodesApiTest extends ApiTest {
                         .contentType(MediaType.APPLICATION_JSON)
                         .content(out))
                 .hasStatus(HttpStatus.FORBIDDEN);
-        assertThat(revision()).isEqualTo(before);
+        assertThat(lastEvent().entry().typeName()).isEqualTo("ACCESS_DENIED");
+        assertThat(revision()).isEqualTo(before.next());
         expectSuccess(put(path + "?force=true", out));
         assertThat(lastEvent().entry().evidence()).containsKey("forced");
         assertThat(node("shop-1").adminState()).isEqualTo(AdminState.MAINTENANCE);
@@ -162,7 +163,8 @@ class NodesApiTest extends ApiTest {
         expectProblem(delete(path + "?force=true"), 422, "validation-failed", "reason");
         assertThat(mvc.delete().uri(path + "?force=true&reason=fire").header("Authorization", "Bearer operate-token"))
                 .hasStatus(HttpStatus.FORBIDDEN);
-        assertThat(revision()).isEqualTo(before);
+        assertThat(lastEvent().entry().typeName()).isEqualTo("ACCESS_DENIED");
+        assertThat(revision()).isEqualTo(before.next());
 
         expectSuccess(patch(path, "{\"weight\": 5}"));
         expectSuccess(patch(path + "?force=true&reason=fire", "{\"weight\": 0}"));

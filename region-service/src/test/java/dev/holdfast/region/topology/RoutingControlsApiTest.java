@@ -159,7 +159,8 @@ class RoutingControlsApiTest extends ApiTest {
                         .contentType(MediaType.APPLICATION_JSON)
                         .content(OFF_WITH_REASON))
                 .hasStatus(HttpStatus.FORBIDDEN);
-        assertThat(revision()).isEqualTo(before);
+        assertThat(lastEvent().entry().typeName()).isEqualTo("ACCESS_DENIED");
+        assertThat(revision()).isEqualTo(before.next());
 
         expectSuccess(put(EU_CONTROL + "?force=true", OFF_WITH_REASON));
         assertThat(lastEvent().entry().evidence())

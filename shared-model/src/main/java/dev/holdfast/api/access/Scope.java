@@ -17,6 +17,8 @@ public enum Scope {
     OPERATE,
     /** Declaring and deleting regions, clusters and nodes; overriding safety rules. */
     ADMIN,
+    /** Heartbeats of nodes that have a {@code HEARTBEAT} check. */
+    HEARTBEAT("PUT /api/v1/nodes/*/heartbeat"),
     /** Scraping metrics. */
     METRICS("GET /actuator/prometheus"),
     /** Calls between control services, which can act on behalf of users. */
@@ -44,7 +46,11 @@ public enum Scope {
             "POST /api/v1/clusters/*/switchover",
             "PUT /api/v1/clusters/*/nodes/*/zone"),
     /** Calls from the control services to a gateway. */
-    GATEWAY_STATS("GET /api/v1/gateway/nodes/*", "GET /api/v1/gateway/clusters/*/nodes", "GET /api/v1/gateway/traffic"),
+    GATEWAY_STATS(
+            "GET /api/v1/gateway/nodes/*",
+            "GET /api/v1/gateway/clusters/*/nodes",
+            "GET /api/v1/gateway/traffic",
+            "GET /api/v1/gateway/outcomes"),
     /** Calls from failover-service to a PostgreSQL agent. */
     NODE_CONTROL(
             "GET /api/v1/agent/state",

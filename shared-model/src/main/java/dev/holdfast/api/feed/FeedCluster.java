@@ -1,11 +1,14 @@
 package dev.holdfast.api.feed;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.api.gateway.PrimaryStatus;
 import dev.holdfast.api.gateway.SparesStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -45,15 +48,18 @@ public record FeedCluster(
      * @param dependsOn the direct dependencies of its health check
      * @param primary present if the cluster is active-passive and has a primary
      * @param spares present if the cluster is N+1
+     * @param labels the declared labels, which decide who may see the cluster
      */
     public record Status(
             boolean lacksServingNode,
             boolean unavailable,
             List<ClusterId> dependsOn,
             Optional<PrimaryStatus> primary,
-            Optional<SparesStatus> spares) {
+            Optional<SparesStatus> spares,
+            Map<String, String> labels) {
 
         public Status {
+            labels = Map.copyOf(requireNonNullElse(labels, Map.of()));
             dependsOn = List.copyOf(dependsOn);
         }
     }

@@ -2,6 +2,7 @@ package dev.holdfast.model.alert;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** The built-in alert rules with their defaults. The names are stored and appear in the API. */
 public enum AlertType {
@@ -55,6 +56,7 @@ public enum AlertType {
             "disk-space-low",
             "The file system of a PostgreSQL node's data or WAL is at least this full."),
     NODE_PROBLEM(Severity.WARNING, 60, "node-problem", "The agent of a PostgreSQL node reports a problem."),
+    AGENT_UNREACHABLE(Severity.WARNING, 30, "agent-unreachable", "The agent of a PostgreSQL node does not respond."),
     NO_OBSERVER_QUORUM(
             Severity.CRITICAL, 30, "observers-without-quorum", "Too few observers can vote to reach verdicts."),
     CERTIFICATE_EXPIRING(
@@ -89,6 +91,17 @@ public enum AlertType {
             0,
             "deployment-stalled",
             "A deployment has been halted, or has waited for analysis or instances, for its progress deadline."),
+    ERROR_BUDGET_FAST_BURN(
+            Severity.CRITICAL,
+            0,
+            "error-budget",
+            "A cluster has spent 2% of its error budget in an hour or 5% in six hours, and still does."),
+    ERROR_BUDGET_SLOW_BURN(
+            Severity.WARNING,
+            0,
+            "error-budget",
+            "A cluster has spent 10% of its error budget in three days, and still does."),
+    RECEIVER_FAILING(Severity.WARNING, 60, "delivery-failing", "A receiver does not accept notifications."),
     CONTROL_PLANE_DEGRADED(
             Severity.CRITICAL,
             90,
@@ -152,7 +165,7 @@ public enum AlertType {
     public List<List<String>> labelKeys() {
         List<String> node = List.of(Signal.CLUSTER, Signal.NODE, Signal.REGION);
         return switch (this) {
-            case NODE_DOWN, NODE_PROBLEM, REPLICATION_LAG, REPLICATION_SLOT_LAG -> List.of(node);
+            case NODE_DOWN, NODE_PROBLEM, AGENT_UNREACHABLE, REPLICATION_LAG, REPLICATION_SLOT_LAG -> List.of(node);
             case REGION_DOWN -> List.of(List.of(Signal.REGION));
             case CLUSTER_DOWN -> List.of(List.of(Signal.CLUSTER), List.of(Signal.CLUSTER, Signal.COMPONENT));
             case REDUNDANCY_LOST,
@@ -164,12 +177,33 @@ public enum AlertType {
                     BACKUP_FAILING,
                     VERIFICATION_FAILED,
                     DEPLOYMENT_FAILED,
+                    ERROR_BUDGET_FAST_BURN,
+                    ERROR_BUDGET_SLOW_BURN,
                     DEPLOYMENT_STALLED -> List.of(List.of(Signal.CLUSTER));
             case NO_OBSERVER_QUORUM -> List.of(List.of());
             case CERTIFICATE_EXPIRING, DISK_SPACE_LOW -> List.of(node, List.of(Signal.COMPONENT));
             case DRILL_OBJECTIVE_MISSED -> List.of(List.of(Signal.PLAN));
-            case CONTROL_PLANE_DEGRADED, STORE_UNAVAILABLE -> List.of(List.of(Signal.COMPONENT));
+            case CONTROL_PLANE_DEGRADED, STORE_UNAVAILABLE, RECEIVER_FAILING -> List.of(List.of(Signal.COMPONENT));
         };
+    }
+
+    /** Returns the command to run first for an alert with these labels. It changes nothing. */
+    public String nextCommand(Map<String, String> labels) {
+        String cluster = labels.getOrDefault(Signal.CLUSTER, "");
+        return ("holdfast "
+                        + switch (this) {
+                            case NODE_DOWN -> "describe node " + labels.get(Signal.NODE);
+                            case BACKUP_STALE, BACKUP_FAILING, VERIFICATION_FAILED ->
+                                "get backups --cluster " + cluster;
+                            case DEPLOYMENT_FAILED, DEPLOYMENT_STALLED -> "rollout history " + cluster;
+                            case ERROR_BUDGET_FAST_BURN, ERROR_BUDGET_SLOW_BURN -> "get incidents --cluster " + cluster;
+                            case DRILL_OBJECTIVE_MISSED -> "get drills";
+                            case NO_OBSERVER_QUORUM -> "get observers";
+                            case RECEIVER_FAILING -> "get receivers";
+                            case CONTROL_PLANE_DEGRADED -> "version";
+                            default -> "doctor " + cluster;
+                        })
+                .strip();
     }
 
     /** Returns the runbook's path below {@code docs/} and on the gateway's control port. */

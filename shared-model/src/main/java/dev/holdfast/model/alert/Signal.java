@@ -35,6 +35,11 @@ public record Signal(AlertType rule, Map<String, String> labels, long value, Str
         return new Signal(rule, labels, problem.isPresent() ? 1 : 0, problem.orElse(""));
     }
 
+    /** Returns the cluster that the labels name, if any. */
+    public static Optional<ClusterId> clusterOf(Map<String, String> labels) {
+        return Optional.ofNullable(labels.get(CLUSTER)).map(ClusterId::new);
+    }
+
     public static Map<String, String> labelsOf(ClusterId cluster) {
         return Map.of(CLUSTER, cluster.value());
     }

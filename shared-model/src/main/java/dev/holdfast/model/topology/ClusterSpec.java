@@ -30,7 +30,18 @@ public sealed interface ClusterSpec permits RoutedClusterSpec, PostgresClusterSp
 
     Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
+    /** Label names are also valid in Prometheus and Alertmanager. */
+    String LABEL_NAME = "[a-z][a-z0-9_]{0,62}";
+
+    String LABEL_NAME_MESSAGE = "must be lower-case letters, digits and underscores, such as \"team\"";
+    String LABEL_VALUE = "[A-Za-z0-9._-]{1,63}";
+    String LABEL_VALUE_MESSAGE = "must consist of 1 to 63 letters, digits, dots, underscores and hyphens";
+
     Optional<ClusterId> id();
+
+    Map<String, String> labels();
+
+    Optional<AvailabilityObjective> availability();
 
     HealthCheck check();
 

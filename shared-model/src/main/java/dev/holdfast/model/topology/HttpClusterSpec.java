@@ -1,7 +1,12 @@
 package dev.holdfast.model.topology;
 
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_NAME;
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_NAME_MESSAGE;
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_VALUE;
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_VALUE_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.hook.SynchronizationHook;
@@ -20,9 +25,11 @@ import dev.holdfast.model.traffic.Route;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
@@ -48,6 +55,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *     each node.
  * @param spares makes this an N+1 cluster with spare nodes. Defaults to none, so all nodes serve.
  * @param publish publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default.
+ * @param labels labels that grants select, and that notifications carry, such as {@code team: shop}. Defaults to none.
+ * @param availability availability objective, which enables the error budget and its alerts. Defaults to none.
  * @param nodes all declared nodes. Declared nodes that are omitted are removed. Defaults to none.
  */
 @RecordBuilder
@@ -69,6 +78,14 @@ public record HttpClusterSpec(
         Optional<@Valid RestartHook> restart,
         Optional<@Valid SpareSettings> spares,
         Optional<@Valid Publication> publish,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 16)
+        Map<
+                        @Pattern(regexp = LABEL_NAME, message = LABEL_NAME_MESSAGE) String,
+                        @NotNull @Pattern(regexp = LABEL_VALUE, message = LABEL_VALUE_MESSAGE) String>
+                labels,
+
+        Optional<@Valid AvailabilityObjective> availability,
         @Size(max = 5000) List<@NotNull @Valid NodeSpec> nodes)
         implements RoutedClusterSpec, HttpClusterSpecBuilder.With {
 
@@ -85,6 +102,7 @@ public record HttpClusterSpec(
         ejection = requireNonNullElse(ejection, Ejection.DEFAULT);
         limits = requireNonNullElse(limits, Limits.NONE);
         drainTimeout = requireNonNullElse(drainTimeout, DEFAULT_DRAIN_TIMEOUT);
+        labels = requireNonNullElse(labels, Map.of());
         nodes = requireNonNullElse(nodes, List.of());
     }
 

@@ -1,5 +1,9 @@
 package dev.holdfast.model.topology;
 
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_NAME;
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_NAME_MESSAGE;
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_VALUE;
+import static dev.holdfast.model.topology.ClusterSpec.LABEL_VALUE_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -58,6 +62,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *     {@code false}.
  * @param discoverZones whether agents report the zones of their nodes. The declared {@code zone} then applies only to a
  *     node that is new or moves to another region. Defaults to {@code false}.
+ * @param labels labels that grants select, and that notifications carry, such as {@code team: shop}. Defaults to none.
+ * @param availability availability objective, which enables the error budget and its alerts. Defaults to none.
  * @param nodes all declared nodes. Declared nodes that are omitted are removed. Defaults to none.
  */
 @RecordBuilder
@@ -101,6 +107,14 @@ public record PostgresClusterSpec(
         Optional<@Valid Publication> publish,
         Boolean hibernated,
         Boolean discoverZones,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 16)
+        Map<
+                        @Pattern(regexp = LABEL_NAME, message = LABEL_NAME_MESSAGE) String,
+                        @NotNull @Pattern(regexp = LABEL_VALUE, message = LABEL_VALUE_MESSAGE) String>
+                labels,
+
+        Optional<@Valid AvailabilityObjective> availability,
         @Size(max = 5000) List<@NotNull @Valid NodeSpec> nodes)
         implements ClusterSpec, PostgresClusterSpecBuilder.With {
 
@@ -146,6 +160,7 @@ public record PostgresClusterSpec(
         drainTimeout = requireNonNullElse(drainTimeout, DEFAULT_DRAIN_TIMEOUT);
         hibernated = requireNonNullElse(hibernated, false);
         discoverZones = requireNonNullElse(discoverZones, false);
+        labels = requireNonNullElse(labels, Map.of());
         nodes = requireNonNullElse(nodes, List.of());
         // A value may be null in the document. Validation reports that later.
         parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));

@@ -14,8 +14,11 @@ import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.operation.api.OperationStarter;
 import dev.holdfast.platform.operation.api.OperationView;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -70,15 +73,18 @@ class SnapshotsController {
         }
     }
 
+    private final ClusterStateStore store;
     private final BackupQueries queries;
     private final OperationStarter operations;
 
-    SnapshotsController(BackupQueries queries, OperationStarter operations) {
+    SnapshotsController(ClusterStateStore store, BackupQueries queries, OperationStarter operations) {
+        this.store = store;
         this.queries = queries;
         this.operations = operations;
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(
             operationId = "listSnapshots",
             summary = "List database snapshots",
@@ -87,6 +93,7 @@ class SnapshotsController {
             @RequestParam ClusterId cluster,
             @Parameter(description = "Repository of the cluster.") @RequestParam(defaultValue = "FIRST")
                     RepositoryName repository) {
+        ClusterAccess.current().require(store, cluster);
         RepositoryListing listing = queries.listing(cluster, repository);
         BackupCatalog catalog = listing.catalog()
                 .orElseThrow(() -> BackupQueries.listingInProgress(listing, "Repeat the request later."));
@@ -98,10 +105,12 @@ class SnapshotsController {
     }
 
     @PostMapping
+    @ChecksClusterAccess
     @Operation(operationId = "takeSnapshot", summary = "Take a database snapshot", description = """
             Takes a full backup that retention never deletes. Restore it with `target.snapshot`.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> take(@Valid @RequestBody SnapshotRequest body, WriteRequest write) {
+        ClusterAccess.current().require(store, body.cluster());
         Supplier<Optional<BackupCatalog>> catalog = currentCatalog(body.cluster(), body.repository());
         return operations.start(write, body, view -> {
             if (catalog.get().flatMap(current -> current.snapshot(body.name())).isPresent()) {

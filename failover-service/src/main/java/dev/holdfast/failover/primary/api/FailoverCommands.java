@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary.api;
 
+import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.replication.PrimaryView;
@@ -20,6 +21,7 @@ import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.StorePlacement;
+import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
 import dev.holdfast.failover.webhook.SyntheticAgentReports;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
@@ -405,7 +407,8 @@ public final class FailoverCommands {
 
     /** Queries the agents of a PostgreSQL cluster for its replication lag. Call it outside of store transactions. */
     public ReplicationView queryReplication(ClusterId cluster) {
-        StatusResponses responses = queryAgents(cluster);
+        StatusResponses responses = agents.diagnose(NodeAddresses.of(
+                store.read(view -> requirePostgresCluster(view, cluster)).nodes()));
         return store.read(view -> {
             ClusterSnapshot snapshot = requirePostgresCluster(view, cluster);
             NodeId primary =
@@ -428,8 +431,31 @@ public final class FailoverCommands {
                     .orElseThrow(() -> new ProblemException(
                             ProblemCode.NO_PRIMARY,
                             "The primary of cluster " + cluster + " is no longer one of its nodes."));
-            return new ReplicationView(cluster, primary, region, standbys);
+            return new ReplicationView(cluster, primary, region, standbys, agentStatuses(snapshot, responses));
         });
+    }
+
+    private List<ReplicationView.AgentStatus> agentStatuses(ClusterSnapshot snapshot, StatusResponses responses) {
+        Map<NodeId, NodeObservation> observations = agentReports(snapshot, responses);
+        return snapshot.nodes().stream()
+                .map(Node::id)
+                .map(node -> {
+                    Optional<AgentReport> report =
+                            Optional.ofNullable(responses.reports().get(node));
+                    Optional<NodeDiagnosis> diagnosis =
+                            NodeDiagnosis.of(node, Optional.ofNullable(observations.get(node)), report.isPresent());
+                    String detail = report.flatMap(AgentReport::stateDetail)
+                            .or(() -> Optional.ofNullable(responses.errors().get(node)))
+                            .map(text -> " (" + text + ")")
+                            .orElse("");
+                    return new ReplicationView.AgentStatus(
+                            node,
+                            report.isPresent(),
+                            report.map(AgentReport::state),
+                            diagnosis.map(found -> found + detail),
+                            diagnosis.map(NodeDiagnosis::remedy));
+                })
+                .toList();
     }
 
     private static Map<NodeId, Lsn> flushLsns(StatusResponses responses) {

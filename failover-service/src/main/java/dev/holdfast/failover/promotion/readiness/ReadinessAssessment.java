@@ -203,7 +203,10 @@ public record ReadinessAssessment(FailoverConditions conditions) {
         }
 
         if (report.isEmpty()) {
-            return nodeCondition(node, ConditionType.STANDBY_UNAVAILABLE, "is unreachable");
+            return nodeCondition(
+                    node,
+                    ConditionType.STANDBY_UNAVAILABLE,
+                    conditions.usesFenceHook() ? "is unreachable" : "has an unreachable agent");
         }
         if (conditions.isDelayed(node)) {
             return nodeCondition(

@@ -617,13 +617,23 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
         if (inQuorum.size() < needed) {
             return rejection(
                     Rejection.Code.TOO_FEW_STANDBYS,
-                    "with quorum " + primaryState().guaranteed() + ", " + needed
-                            + " standbys must be detached, but only " + inQuorum.size() + " can be: " + inQuorum);
+                    describeMissingStandbys(inQuorum) + "a failover needs " + needed + " of the standbys of quorum "
+                            + primaryState().guaranteed() + ", and " + inQuorum.size()
+                            + (inQuorum.size() == 1 ? " is" : " are") + " ready");
         }
         if (ready.stream().noneMatch(this::isEligible)) {
             return rejection(Rejection.Code.NO_CANDIDATE, "every reachable standby is tagged nofailover: " + ready);
         }
         return Optional.empty();
+    }
+
+    private String describeMissingStandbys(List<NodeId> ready) {
+        return otherNodes().stream()
+                .filter(node -> !ready.contains(node))
+                .sorted()
+                .flatMap(node -> NodeDiagnosis.of(this, node).stream())
+                .map(diagnosis -> diagnosis + "; ")
+                .collect(Collectors.joining());
     }
 
     public boolean isEligible(NodeId node) {

@@ -17,6 +17,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
@@ -61,6 +62,11 @@ class OperationsApiTest {
         @Bean
         SimulatedCluster simulation() {
             return new SimulatedCluster(3, 1, false);
+        }
+
+        @Bean
+        InMemoryAvailabilityHistory history() {
+            return new InMemoryAvailabilityHistory();
         }
 
         @Bean

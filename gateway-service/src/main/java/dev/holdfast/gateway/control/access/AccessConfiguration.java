@@ -1,9 +1,13 @@
 package dev.holdfast.gateway.control.access;
 
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.api.access.ClusterSelection;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
+import dev.holdfast.api.access.TokenHolder;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.gateway.control.apiproxy.UpstreamService;
 import dev.holdfast.gateway.control.problem.ReactiveProblemWriter;
 import dev.holdfast.platform.authentication.OidcSettings;
 import dev.holdfast.platform.authentication.TokenDirectory;
@@ -11,6 +15,9 @@ import dev.holdfast.platform.authentication.TokenIntrospector;
 import dev.holdfast.platform.tls.InternalTlsSettings;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.server.ConfigurableWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
@@ -25,7 +32,6 @@ import org.springframework.security.authorization.ReactiveAuthorizationManager;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity.HeaderSpec;
-import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenIntrospector;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.security.web.server.ServerAuthenticationEntryPoint;
@@ -58,10 +64,21 @@ public class AccessConfiguration {
         "/favicon.svg",
         "/favicon.ico",
         "/swagger-ui.html",
+        "/webjars/marked/**",
         "/runbooks/*.md",
+        "/getting-started/*.md",
+        "/guides/*.md",
+        "/concepts/*.md",
+        "/reference/*.md",
         LoginController.PATH,
         "/swagger-ui/**"
     };
+
+    /** The gateway's own endpoints that limit their responses to the caller's clusters. */
+    private static final Pattern CHECKED_PATHS = Pattern.compile(
+            "/api/v1/(caller|status(/stream)?|gateway/(traffic|outcomes|nodes(/[^/]+)?|clusters/[^/]+(/nodes)?))");
+
+    private static final Logger log = LoggerFactory.getLogger(AccessConfiguration.class);
 
     /** Asks for no client certificate, because browsers would prompt for one. */
     @Bean
@@ -121,13 +138,30 @@ public class AccessConfiguration {
     private static ReactiveAuthorizationManager<AuthorizationContext> byRequiredScope() {
         return (authentication, context) -> {
             ServerHttpRequest request = context.getExchange().getRequest();
+            String method = request.getMethod().name();
             return authentication
-                    .map(caller -> AuthorityUtils.authorityListToSet(caller.getAuthorities()))
-                    .defaultIfEmpty(Set.of())
-                    .map(granted ->
-                            RequiredScope.isSatisfied(request.getMethod().name(), path(request), granted))
+                    .flatMap(caller -> Mono.justOrEmpty(TokenIntrospector.holderOf(caller)))
+                    .map(holder -> admits(holder, method, path(request)))
+                    .defaultIfEmpty(RequiredScope.isSatisfied(method, path(request), Set.of()))
                     .map(AuthorizationDecision::new);
         };
+    }
+
+    /**
+     * The services know the cluster of each resource, and have the journal. They therefore decide on grants, and on the
+     * changes of every user who may read something.
+     */
+    private static boolean admits(TokenHolder holder, String method, String path) {
+        ClusterSelection clusters = holder.clustersFor(method, path);
+        if (clusters.all()) {
+            return true;
+        }
+        if (UpstreamService.forPath(path).isPresent()) {
+            return !clusters.selectsNothing()
+                    || (!method.equals("GET")
+                            && !holder.clustersWith(Scope.READ).selectsNothing());
+        }
+        return !clusters.selectsNothing() && CHECKED_PATHS.matcher(path).matches();
     }
 
     /** Returns the same path as handler mapping uses, so that no header or context path can disguise it. */
@@ -151,7 +185,13 @@ public class AccessConfiguration {
                     .id();
             String detail = "%s %s requires a token with the %s scope."
                     .formatted(request.getMethod(), request.getPath().value(), scope);
-            return problems.write(exchange, ProblemCode.FORBIDDEN, detail, List.of());
+            return exchange.getPrincipal()
+                    .doOnNext(caller -> log.warn(
+                            "Denied {} {} to {}",
+                            request.getMethod(),
+                            VisibleText.sanitize(path(request), 200),
+                            caller.getName()))
+                    .then(problems.write(exchange, ProblemCode.FORBIDDEN, detail, List.of()));
         };
     }
 }

@@ -27,7 +27,8 @@ public enum UpstreamService {
             "parameters",
             "reload",
             "spares",
-            "backups");
+            "backups",
+            "availability");
 
     private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");
 
@@ -65,7 +66,8 @@ public enum UpstreamService {
             }
             case "clusters" -> {
                 boolean isOperation = segments.length > 2 && CLUSTER_OPERATION_PATHS.contains(segments[2]);
-                yield Optional.of(isOperation && !last.equals("zone") ? FAILOVER : REGION);
+                boolean isNodeZone = segments.length == 5 && segments[2].equals("nodes") && last.equals("zone");
+                yield Optional.of(isOperation && !isNodeZone ? FAILOVER : REGION);
             }
             case "regions",
                     "journal",
@@ -78,9 +80,16 @@ public enum UpstreamService {
                     "deployments",
                     "evacuations",
                     "region-matrix" -> Optional.of(REGION);
-            case "observers", "alerts", "alert-rules", "silences" -> Optional.of(HEALTH);
-            case "operations", "failovers", "restores", "snapshots", "dr-plans", "drills", "store" ->
-                Optional.of(FAILOVER);
+            case "observers", "alerts", "alert-rules", "silences", "risks", "receivers" -> Optional.of(HEALTH);
+            case "operations",
+                    "failovers",
+                    "restores",
+                    "snapshots",
+                    "dr-plans",
+                    "drills",
+                    "store",
+                    "availability",
+                    "incidents" -> Optional.of(FAILOVER);
             default -> Optional.empty();
         };
     }

@@ -7,6 +7,7 @@ import dev.holdfast.api.gateway.GatewayClusterView;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.GatewayTrafficView.Distance;
 import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.api.gateway.RequestOutcomesView;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
@@ -16,14 +17,19 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.traffic.Limits;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Reports per-cluster traffic and concurrency of this gateway. */
@@ -77,25 +83,46 @@ final class GatewayClustersController {
 
     @GetMapping("/api/v1/gateway/traffic")
     @Operation(operationId = "getTrafficByRegion", summary = "Get traffic by region")
-    GatewayTrafficView traffic() {
+    GatewayTrafficView traffic(Authentication caller, ServerHttpRequest request) {
+        VisibleClusters visible = VisibleClusters.of(caller, request, state);
+        Map<ClusterId, Long> unforwarded = meters.unforwardedRequests();
+        unforwarded.keySet().removeIf(id -> !visible.includes(id));
         return new GatewayTrafficView(
                 location.global(),
                 location.region(),
-                activity.trafficByRegion(),
-                meters.unforwardedRequests(),
+                activity.trafficByRegion().stream()
+                        .filter(counters -> visible.includes(counters.cluster()))
+                        .toList(),
+                unforwarded,
                 location.regionLatencies(),
                 Optional.of(startedAt));
     }
 
+    @GetMapping("/api/v1/gateway/outcomes")
+    @Operation(
+            operationId = "getRequestOutcomes",
+            summary = "Get request outcomes",
+            description = "Returns the good and bad client requests in each recent second.")
+    RequestOutcomesView outcomes(
+            @Parameter(description = "Number of seconds. A gateway keeps at least 300.")
+                    @RequestParam(defaultValue = "60")
+                    int seconds,
+            Authentication caller,
+            ServerHttpRequest request) {
+        return meters.outcomes().view(location.global(), seconds, VisibleClusters.of(caller, request, state)::includes);
+    }
+
     @GetMapping("/api/v1/gateway/clusters/{id}/nodes")
     @Operation(operationId = "getTrafficByNode", summary = "Get traffic by node")
-    List<NodeTrafficView> nodes(@PathVariable ClusterId id) {
+    List<NodeTrafficView> nodes(@PathVariable ClusterId id, Authentication caller, ServerHttpRequest request) {
+        VisibleClusters.of(caller, request, state).require(id);
         return activity.trafficByNode(id);
     }
 
     @GetMapping("/api/v1/gateway/clusters/{id}")
     @Operation(operationId = "getClusterConcurrency", summary = "Get cluster concurrency")
-    GatewayClusterView cluster(@PathVariable ClusterId id) {
+    GatewayClusterView cluster(@PathVariable ClusterId id, Authentication caller, ServerHttpRequest request) {
+        VisibleClusters.of(caller, request, state).require(id);
         FeedCluster cluster = state.get().clusters().get(id);
         if (cluster == null) {
             throw ProblemException.notFound(id);

@@ -1,10 +1,8 @@
 package dev.holdfast.gateway.control.status;
 
 import dev.holdfast.api.Page;
-import dev.holdfast.api.feed.FeedNode;
 import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.gateway.GatewayNodeView;
-import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.NodeActivity;
@@ -14,14 +12,19 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.security.core.Authentication;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.service.annotation.GetExchange;
 
 /** Reports the routing state of nodes on this gateway. */
 @RestController
+@RequestMapping("/api/v1/gateway")
 @Tag(name = "Gateway")
-final class GatewayNodesController implements GatewayNodesApi {
+final class GatewayNodesController {
 
     private final Supplier<RoutingState> state;
     private final NodeActivity activity;
@@ -31,27 +34,30 @@ final class GatewayNodesController implements GatewayNodesApi {
         this.activity = activity;
     }
 
-    @Override
+    @GetMapping("/nodes/{id}")
     @Operation(operationId = "getNodeRoutingState", summary = "Get node routing state")
-    public GatewayNodeView node(NodeId id) {
+    GatewayNodeView node(@PathVariable NodeId id, Authentication caller, ServerHttpRequest request) {
+        VisibleClusters.of(caller, request, state).require(id);
         return activity.nodeView(id);
     }
 
     /** Lists the nodes of all clusters, sorted by ID. */
-    @GetExchange("/nodes")
+    @GetMapping("/nodes")
     @Operation(
             operationId = "listNodeRoutingStates",
             summary = "List node routing states",
             description = "Sorted by ID.")
     Page<GatewayNodeView> nodes(
-            @RequestParam Optional<NodeId> after, @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) int limit) {
+            @RequestParam Optional<NodeId> after,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) int limit,
+            Authentication caller,
+            ServerHttpRequest request) {
         if (limit < 1 || limit > Page.MAX_LIMIT) {
             throw ProblemException.ofField(
                     ProblemCode.VALIDATION_FAILED, "limit", "must be between 1 and " + Page.MAX_LIMIT);
         }
-        List<NodeId> ids = state.get().clusters().values().stream()
-                .flatMap(cluster -> cluster.nodes().stream())
-                .map(FeedNode::id)
+        List<NodeId> ids = VisibleClusters.of(caller, request, state)
+                .nodes()
                 .filter(id -> after.isEmpty() || id.compareTo(after.get()) > 0)
                 .sorted()
                 .limit(limit + 1L)

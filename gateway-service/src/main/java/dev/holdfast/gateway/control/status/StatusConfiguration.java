@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.api.access.ClusterSelection;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.control.status.GatewayClustersController.GatewayLocation;
@@ -11,7 +12,7 @@ import dev.holdfast.gateway.settings.LocalitySettings;
 import dev.holdfast.gateway.settings.RoleSettings;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import java.time.Instant;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,15 +30,21 @@ public class StatusConfiguration {
             ClusterForwardingRegistry registry,
             JsonMapper mapper,
             ControlPlaneShutdownSignal shutdown) {
-        Supplier<StatusView> status = () -> StatusProjection.project(
+        Function<ClusterSelection, StatusView> status = clusters -> StatusProjection.project(
                 feed.state(),
+                clusters,
                 role::routesViaRegionalGateways,
                 feed.isConnected(),
                 feed.observersSilentSince(),
                 activity.tableRevision(),
                 activity::nodeView,
                 registry::isInPanic);
-        return new StatusController(status, new StatusFeed(status, mapper, shutdown.signal()));
+        return new StatusController(status, source -> new StatusFeed(source, mapper, shutdown.signal()));
+    }
+
+    @Bean
+    CallerController callerController() {
+        return new CallerController();
     }
 
     @Bean

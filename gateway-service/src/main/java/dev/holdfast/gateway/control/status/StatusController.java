@@ -1,7 +1,10 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.api.access.ClusterSelection;
+import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.platform.authentication.TokenIntrospector;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -9,10 +12,12 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -27,13 +32,17 @@ final class StatusController {
     /** High enough for all operators, and low enough that abandoned streams are harmless. */
     private static final int MAX_STREAMS = 100;
 
-    private final Supplier<StatusView> status;
-    private final StatusFeed feed;
+    private final Function<ClusterSelection, StatusView> status;
+    private final Function<Supplier<StatusView>, StatusFeed> newFeed;
+    private final StatusFeed sharedFeed;
     private final Semaphore streams = new Semaphore(MAX_STREAMS);
 
-    StatusController(Supplier<StatusView> status, StatusFeed feed) {
+    /** @param status returns the status of the selected clusters */
+    StatusController(
+            Function<ClusterSelection, StatusView> status, Function<Supplier<StatusView>, StatusFeed> newFeed) {
         this.status = status;
-        this.feed = feed;
+        this.newFeed = newFeed;
+        this.sharedFeed = newFeed.apply(() -> status.apply(ClusterSelection.ALL));
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -41,8 +50,8 @@ final class StatusController {
             operationId = "getSystemStatus",
             summary = "Get system status",
             description = "Returns regions, clusters and nodes as this gateway sees them.")
-    StatusView status() {
-        return status.get();
+    StatusView status(Authentication caller) {
+        return status.apply(readable(caller));
     }
 
     @GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
@@ -55,7 +64,7 @@ final class StatusController {
                     @Content(
                             mediaType = MediaType.TEXT_EVENT_STREAM_VALUE,
                             schema = @Schema(implementation = StatusView.class)))
-    Mono<Void> stream(@Parameter(hidden = true) HttpMethod method, ServerHttpResponse response) {
+    Mono<Void> stream(@Parameter(hidden = true) HttpMethod method, ServerHttpResponse response, Authentication caller) {
         if (method.equals(HttpMethod.HEAD)) {
             return setStreamHeaders(response).setComplete();
         }
@@ -64,9 +73,17 @@ final class StatusController {
                     ProblemCode.TOO_MANY_REQUESTS,
                     "This gateway allows at most " + MAX_STREAMS + " concurrent status streams. Close one and retry.");
         }
+        ClusterSelection clusters = readable(caller);
+        StatusFeed feed = clusters.all() ? sharedFeed : newFeed.apply(() -> status.apply(clusters));
         return setStreamHeaders(response)
                 .writeAndFlushWith(feed.frames(response.bufferFactory()))
                 .doFinally(end -> streams.release());
+    }
+
+    private static ClusterSelection readable(Authentication caller) {
+        return TokenIntrospector.holderOf(caller)
+                .map(holder -> holder.clustersWith(Scope.READ))
+                .orElse(ClusterSelection.NONE);
     }
 
     private static ServerHttpResponse setStreamHeaders(ServerHttpResponse response) {

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.api.access.ClusterSelection;
 import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.FeedNode;
 import dev.holdfast.api.feed.FeedNode.Verdict;
@@ -36,6 +37,7 @@ final class StatusProjection {
      */
     static StatusView project(
             RoutingState state,
+            ClusterSelection selection,
             Predicate<FeedCluster> viaRegionalGateways,
             boolean storeReachable,
             Optional<Instant> observersSilentSince,
@@ -43,6 +45,7 @@ final class StatusProjection {
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         List<ClusterStatus> clusters = state.clusters().values().stream()
+                .filter(cluster -> selection.includes(cluster.status().labels()))
                 .sorted(Comparator.comparing(FeedCluster::id))
                 .map(cluster -> clusterStatus(
                         state, cluster, viaRegionalGateways.test(cluster), observersSilentSince, activity, inPanic))
@@ -97,6 +100,7 @@ final class StatusProjection {
                 cluster.status().primary(),
                 cluster.status().spares(),
                 lostDependency(state, id),
+                cluster.status().labels(),
                 nodes);
     }
 

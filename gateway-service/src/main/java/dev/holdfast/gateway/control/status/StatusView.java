@@ -16,6 +16,7 @@ import dev.holdfast.model.topology.NodeRole;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -87,6 +88,7 @@ public record StatusView(
      * @param spares spare state of an N+1 cluster
      * @param lostDependency cluster in {@code check.dependsOn} that is down. While present, only refused connections
      *     count as failed checks.
+     * @param labels declared labels
      * @param members nodes, sorted by ID
      */
     @RecordBuilder
@@ -100,6 +102,7 @@ public record StatusView(
             Optional<PrimaryStatus> primary,
             Optional<SparesStatus> spares,
             Optional<ClusterId> lostDependency,
+            Map<String, String> labels,
             List<NodeStatus> members)
             implements StatusViewClusterStatusBuilder.With {
 

@@ -507,13 +507,14 @@ class ApiProxyTest {
                 .exchange()
                 .expectStatus()
                 .isUnauthorized();
-        plane.clientWithScope("read")
+        plane.clientWithScope("gateway")
                 .post()
                 .uri(drain)
                 .exchange()
                 .expectStatus()
                 .isForbidden();
-        plane.clientWithScope("operate")
+        // The changes of a caller who may read are forwarded, so that the service records their denial.
+        plane.clientWithScope("gateway")
                 .method(HttpMethod.DELETE)
                 .uri(cluster)
                 .exchange()

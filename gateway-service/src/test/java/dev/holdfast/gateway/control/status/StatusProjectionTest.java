@@ -2,6 +2,7 @@ package dev.holdfast.gateway.control.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.access.ClusterSelection;
 import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.control.FakeNodeActivity;
@@ -38,6 +39,7 @@ class StatusProjectionTest {
 
         StatusView status = StatusProjection.project(
                 RoutingState.EMPTY.withClusters(Map.of(id, cluster)),
+                ClusterSelection.ALL,
                 _ -> false,
                 true,
                 Optional.empty(),

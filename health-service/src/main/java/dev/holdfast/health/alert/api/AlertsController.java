@@ -14,6 +14,8 @@ import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -74,6 +76,7 @@ class AlertsController {
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(operationId = "listAlerts", summary = "List alerts", description = """
             Lists the firing alerts, or those that resolved in the last 30 days, newest first.""")
     Page<AlertView> list(
@@ -96,7 +99,11 @@ class AlertsController {
             Stream<Alert> alerts = firing
                     ? current.firing().reversed().stream().filter(alert -> alert.id() < before)
                     : resolvedBefore(view, before);
-            List<Alert> found = alerts.filter(filter).limit(limit + 1L).toList();
+            Predicate<Optional<ClusterId>> allowed = ClusterAccess.current().filter(view);
+            List<Alert> found = alerts.filter(filter)
+                    .filter(alert -> allowed.test(Signal.clusterOf(alert.labels())))
+                    .limit(limit + 1L)
+                    .toList();
             Optional<String> next = found.size() <= limit
                     ? Optional.empty()
                     : Optional.of(found.get(limit - 1))
@@ -154,13 +161,17 @@ class AlertsController {
     }
 
     private static Alert require(StateView view, long id) {
+        return find(view, id)
+                .orElseThrow(() -> new ProblemException(
+                        NOT_FOUND, "Alert " + id + " does not exist; GET /api/v1/alerts lists the firing alerts."));
+    }
+
+    static Optional<Alert> find(StateView view, long id) {
         return view.resource(AlertResources.FIRING, id)
                 .or(() -> resolvedBefore(view, Long.MAX_VALUE)
                         .takeWhile(alert -> alert.version().value() > id)
                         .filter(alert -> alert.id() == id)
-                        .findFirst())
-                .orElseThrow(() -> new ProblemException(
-                        NOT_FOUND, "Alert " + id + " does not exist; GET /api/v1/alerts lists the firing alerts."));
+                        .findFirst());
     }
 
     /** Reads the history lazily, newest first. */

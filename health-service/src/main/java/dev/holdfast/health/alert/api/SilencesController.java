@@ -12,9 +12,12 @@ import dev.holdfast.health.alert.state.AlertEvent;
 import dev.holdfast.health.alert.state.AlertResources;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -40,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
@@ -65,12 +69,15 @@ class SilencesController {
             ProblemType.of(409, "too-many-silences", "Too many silences are active");
 
     /**
-     * A request for a silence that starts now. It needs a rule or at least one label.
+     * A request for a silence. It needs a rule or at least one label.
      *
      * @param rule rule to silence. All rules by default.
      * @param labels labels that an alert must have: {@code region}, {@code cluster}, {@code node}, {@code plan} or
      *     {@code component}. Required without a rule.
      * @param duration how long the silence lasts, up to {@code 365d}
+     * @param startsAt start time, at most a year ahead. Defaults to now.
+     * @param repeatEvery repeats the silence at this interval until it is deleted, such as {@code 7d}. Must be longer than
+     *     {@code duration}. Defaults to no repetition.
      * @param reason reason, shown to other operators
      */
     record SilenceRequest(
@@ -83,6 +90,9 @@ class SilencesController {
 
             @NotNull(message = "is required, such as \"2h\"") @DurationMin(seconds = 1) @DurationMax(days = 365)
             Duration duration,
+
+            Optional<Instant> startsAt,
+            Optional<@DurationMin(hours = 1) @DurationMax(days = 365) Duration> repeatEvery,
 
             @NotBlank(message = "is required and is shown to other operators")
             @Size(max = 500)
@@ -103,12 +113,20 @@ class SilencesController {
     }
 
     @GetMapping(produces = JSON)
+    @ChecksClusterAccess
     @Operation(
             operationId = "listSilences",
             summary = "List silences",
             description = "Returns all active silences on one page, oldest first.")
     Page<Silence> list() {
-        return new Page<>(store.read(SilencesController::active), Optional.empty());
+        return store.read(view -> {
+            Predicate<Optional<ClusterId>> allowed = ClusterAccess.current().filter(view);
+            return new Page<>(
+                    active(view).stream()
+                            .filter(silence -> allowed.test(Signal.clusterOf(silence.labels())))
+                            .toList(),
+                    Optional.empty());
+        });
     }
 
     @GetMapping(path = "/{id}", produces = JSON)
@@ -118,6 +136,7 @@ class SilencesController {
     }
 
     @PostMapping(produces = JSON)
+    @ChecksClusterAccess
     @Operation(operationId = "createSilence", summary = "Silence alerts", description = """
             Matching alerts still fire and are listed, but are not delivered until the silence ends.""")
     @ApiResponse(responseCode = "201", description = "The new silence")
@@ -133,29 +152,45 @@ class SilencesController {
                     "must not be empty without a rule, which would silence every alert");
         }
         body.rule().ifPresent(rule -> requireLabelsOf(rule, body.labels().keySet()));
+        if (body.repeatEvery()
+                .filter(interval -> interval.compareTo(body.duration()) <= 0)
+                .isPresent()) {
+            throw ProblemException.ofField(ProblemCode.INVALID_VALUE, "repeatEvery", "must be longer than duration");
+        }
         String caller = Caller.current().name();
         return writes.execute(request, Optional.of(body), change -> {
+            ClusterAccess access = ClusterAccess.current();
+            if (!access.filter(change).test(Signal.clusterOf(body.labels()))) {
+                throw access.selection().denial("a silence without one of them as labels.cluster");
+            }
             if (active(change).size() >= Page.MAX_LIMIT) {
                 throw new ProblemException(
                         TOO_MANY,
                         "At most " + Page.MAX_LIMIT + " silences can be active. Replace some with a broader one.");
             }
-            Instant now = change.now();
+            Instant start = startOf(body, change.now());
             Silence silence = new Silence(
                     change.revision().next().value(),
                     body.rule(),
                     body.labels(),
                     body.reason(),
                     caller,
-                    now,
-                    now.plus(body.duration()),
+                    start,
+                    start.plus(body.duration()),
+                    body.repeatEvery(),
                     Revision.NONE);
-            String message = "%s silenced %s%s until %s: %s"
+            String message = "%s silenced %s%s%s until %s%s: %s"
                     .formatted(
                             caller,
                             body.rule().map(AlertType::name).orElse("all alerts"),
                             body.labels().isEmpty() ? "" : " with " + new TreeMap<>(body.labels()),
+                            body.startsAt()
+                                    .map(_ -> " from " + start.truncatedTo(ChronoUnit.SECONDS))
+                                    .orElse(""),
                             silence.endsAt().truncatedTo(ChronoUnit.SECONDS),
+                            body.repeatEvery()
+                                    .map(interval -> ", every " + interval.toHours() + " h")
+                                    .orElse(""),
                             body.reason());
             change.record(
                     JournalEntry.of(AlertEvent.SILENCE_CREATED, caller, message).with(Map.of("silence", silence.id())));
@@ -182,6 +217,17 @@ class SilencesController {
         });
     }
 
+    private static Instant startOf(SilenceRequest body, Instant now) {
+        Instant start = body.startsAt().orElse(now);
+        if (start.isAfter(now.plus(Duration.ofDays(365))) || !start.isAfter(now.minus(body.duration()))) {
+            throw ProblemException.ofField(
+                    ProblemCode.INVALID_VALUE,
+                    "startsAt",
+                    "must be at most a year ahead, and the silence must not have ended (got " + start + ")");
+        }
+        return start;
+    }
+
     /** Rejects a silence that could never match, such as one for the region of a cluster's alert. */
     private static void requireLabelsOf(AlertType rule, Set<String> keys) {
         if (rule.labelKeys().stream().noneMatch(labels -> labels.containsAll(keys))) {
@@ -198,12 +244,14 @@ class SilencesController {
         Instant now = view.now();
         return view.resources(AlertResources.SILENCE).stream()
                 .filter(silence -> silence.isActive(now))
+                .map(silence -> silence.at(now))
                 .toList();
     }
 
     private static Silence require(StateView view, long id) {
         return view.resource(AlertResources.SILENCE, id)
                 .filter(silence -> silence.isActive(view.now()))
+                .map(silence -> silence.at(view.now()))
                 .orElseThrow(() -> new ProblemException(
                         NOT_FOUND,
                         "Silence " + id + " does not exist or has ended; GET /api/v1/silences lists the active ones."));

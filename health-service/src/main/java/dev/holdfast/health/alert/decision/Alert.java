@@ -1,5 +1,7 @@
 package dev.holdfast.health.alert.decision;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.id.Revision;
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param startedAt when the condition began
  * @param releasedAt the revision at which it became due for delivery; empty if it has been silenced since it fired
  * @param version the revision of the last change, which for a resolved alert is its resolution
+ * @param clusterLabels the labels that its cluster had when it fired
  */
 @RecordBuilder
 public record Alert(
@@ -28,7 +31,8 @@ public record Alert(
         Optional<Revision> releasedAt,
         Optional<Acknowledgement> acknowledgement,
         Optional<Instant> resolvedAt,
-        Revision version)
+        Revision version,
+        Map<String, String> clusterLabels)
         implements AlertBuilder.With {
 
     /**
@@ -42,6 +46,7 @@ public record Alert(
 
     public Alert {
         labels = Map.copyOf(labels);
+        clusterLabels = Map.copyOf(requireNonNullElse(clusterLabels, Map.of()));
     }
 
     public AlertKey key() {

@@ -36,10 +36,8 @@ public final class AlertDecider {
     public static AlertDecision decide(AlertState state, Conditions conditions, AlertDecision.Timers before) {
         Instant now = state.now();
         // Of several replicas that report on one resource, any breach counts.
-        Map<AlertKey, Signal> breached = new HashMap<>();
-        conditions.signals().stream()
-                .filter(signal -> state.rule(signal.rule()).isBreachedBy(signal))
-                .forEach(signal -> breached.put(AlertKey.of(signal), signal));
+        Map<AlertKey, Signal> breached =
+                conditions.breached(state).stream().collect(Collectors.toMap(AlertKey::of, signal -> signal));
         Set<AlertKey> firing = state.firing().stream().map(Alert::key).collect(Collectors.toSet());
         AlertDecision.Timers timers = new AlertDecision.Timers(new HashMap<>(), new HashMap<>(), new HashMap<>());
 
@@ -53,7 +51,7 @@ public final class AlertDecider {
             Instant since = continueTimer(key, before.breachedSince(), timers.breachedSince(), now);
             AlertRule rule = state.rule(key.rule());
             if (hasElapsed(since, rule.pendingPeriod(), now) && causes.stream().noneMatch(breached::containsKey)) {
-                fire.add(newAlert(signal, rule, since));
+                fire.add(newAlert(signal, rule, since).withClusterLabels(conditions.clusterLabelsOf(key)));
             }
         });
         Map<AlertKey, Instant> lastEffects = lastEffectByPartialCause(state, conditions, timers);
@@ -117,7 +115,8 @@ public final class AlertDecider {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Revision.NONE);
+                Revision.NONE,
+                Map.of());
     }
 
     private static Optional<String> findResolution(

@@ -11,7 +11,7 @@ public record AlertKey(AlertType rule, Map<String, String> labels) {
         labels = Map.copyOf(labels);
     }
 
-    static AlertKey of(Signal signal) {
+    public static AlertKey of(Signal signal) {
         return new AlertKey(signal.rule(), signal.labels());
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.replication.BlockedFailoverRemedies;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -33,6 +34,7 @@ public final class ConditionAssessor {
 
     public static final String FAILOVER_SERVICE = "failover-service";
 
+    private static final int MAX_NODES_DESCRIBED = 3;
     private static final String STORE = "store";
 
     private static final String REGION_SERVICE = "region-service";
@@ -49,6 +51,9 @@ public final class ConditionAssessor {
     private final ClusterState cluster;
     private final AlertState alerts;
     private final Map<String, Node> nodes = new HashMap<>();
+    /** What failover-service has found wrong with PostgreSQL nodes, by node ID. */
+    private final Map<String, String> diagnoses = new HashMap<>();
+
     private final List<Signal> signals = new ArrayList<>();
     private final Map<AlertKey, Set<AlertKey>> causes = new HashMap<>();
     private final Set<AlertKey> partial = new HashSet<>();
@@ -75,6 +80,11 @@ public final class ConditionAssessor {
             Set<String> liveServices,
             List<Signal> reported) {
         ConditionAssessor assessor = new ConditionAssessor(cluster, alerts);
+        reported.stream()
+                .filter(signal -> signal.rule() == AlertType.AGENT_UNREACHABLE
+                        && !signal.summary().isEmpty())
+                .forEach(signal ->
+                        assessor.diagnoses.put(signal.labels().getOrDefault(Signal.NODE, ""), signal.summary()));
         assessor.assessRegions();
         cluster.clusters().values().stream()
                 .filter(snapshot -> !snapshot.hibernates())
@@ -86,7 +96,15 @@ public final class ConditionAssessor {
                 .map(Alert::key)
                 .filter(key -> !known.contains(key) && assessor.exists(key.labels()))
                 .collect(Collectors.toMap(key -> key, key -> assessor.interpretMissingSignal(key, liveServices)));
-        return new Conditions(assessor.signals, assessor.causes, missing, assessor.partial);
+        return new Conditions(
+                assessor.signals,
+                assessor.causes,
+                missing,
+                assessor.partial,
+                cluster.clusters().values().stream()
+                        .map(ClusterSnapshot::cluster)
+                        .collect(Collectors.toMap(
+                                each -> each.id().value(), each -> each.spec().labels())));
     }
 
     /** Decides what it means that a firing alert has no signal, although its cluster and node exist. */
@@ -123,6 +141,10 @@ public final class ConditionAssessor {
             case DRILL_OBJECTIVE_MISSED -> MissingSignal.withdrawnIf(reporterIsLive);
             case DEPLOYMENT_FAILED, DEPLOYMENT_STALLED ->
                 MissingSignal.withdrawnIf(liveServices.contains(REGION_SERVICE));
+            case ERROR_BUDGET_FAST_BURN, ERROR_BUDGET_SLOW_BURN ->
+                MissingSignal.endedIf(
+                        settings.flatMap(ClusterSpec::availability).isEmpty());
+            case RECEIVER_FAILING -> MissingSignal.WITHDRAWN;
             default -> MissingSignal.UNKNOWN;
         };
     }
@@ -169,25 +191,54 @@ public final class ConditionAssessor {
         snapshot.primary()
                 .flatMap(primary -> primary.record().blocked())
                 .ifPresent(rejection -> add(
-                        blocked, "Failover of cluster %s is blocked: %s.".formatted(id, rejection.reason()), Set.of()));
+                        blocked,
+                        "Failover of cluster %s is blocked: %s. %s"
+                                .formatted(id, rejection.reason(), BlockedFailoverRemedies.forCode(rejection.code())),
+                        Set.of()));
         causes.put(
                 new AlertKey(AlertType.FAILOVER_NOT_READY, labels),
                 union(regions, Set.of(blocked, clusterDown, NO_QUORUM)));
         // A cluster that spans regions is meant to survive the loss of one, so its outage is a separate incident.
         boolean singleRegion = monitored.stream().map(Node::region).distinct().count() == 1;
-        findOutage(snapshot, down).ifPresent(summary -> add(clusterDown, summary, singleRegion ? regions : Set.of()));
+        findOutage(snapshot, down)
+                .ifPresent(summary -> add(
+                        clusterDown,
+                        summary + describeNodes(snapshot, snapshot.nodes()),
+                        singleRegion ? regions : Set.of()));
+        causes.put(new AlertKey(AlertType.ERROR_BUDGET_FAST_BURN, labels), Set.of(clusterDown));
+        causes.put(
+                new AlertKey(AlertType.ERROR_BUDGET_SLOW_BURN, labels),
+                Set.of(clusterDown, new AlertKey(AlertType.ERROR_BUDGET_FAST_BURN, labels)));
         if (down.isEmpty()) {
             return;
         }
         findLostRedundancy(snapshot, monitored)
                 .ifPresent(summary -> add(
-                        new AlertKey(AlertType.REDUNDANCY_LOST, labels), summary, union(regions, Set.of(clusterDown))));
+                        new AlertKey(AlertType.REDUNDANCY_LOST, labels),
+                        summary + describeNodes(snapshot, down),
+                        union(regions, Set.of(clusterDown))));
         for (Node node : down) {
             add(
                     new AlertKey(AlertType.NODE_DOWN, Signal.labelsOf(node)),
-                    "Node %s of cluster %s is down.".formatted(node.id(), id),
+                    "Node %s of cluster %s is down.%s".formatted(node.id(), id, describeNodes(snapshot, List.of(node))),
                     Set.of(regionDown(node.region()), clusterDown));
+            causes.put(
+                    new AlertKey(AlertType.AGENT_UNREACHABLE, Signal.labelsOf(node)),
+                    Set.of(new AlertKey(AlertType.NODE_DOWN, Signal.labelsOf(node)), regionDown(node.region())));
         }
+    }
+
+    /** Returns what was last seen of the first nodes that have a fault, each after a space. */
+    private String describeNodes(ClusterSnapshot snapshot, List<Node> candidates) {
+        return candidates.stream()
+                .flatMap(node -> Optional.ofNullable(diagnoses.get(node.id().value()))
+                        .or(() -> snapshot.healthOf(node.id())
+                                .filter(health -> health.status() == HealthStatus.UNHEALTHY)
+                                .map(health -> "%s at %s: %s.".formatted(node.id(), node.address(), health.reason())))
+                        .stream())
+                .limit(MAX_NODES_DESCRIBED)
+                .map(text -> " " + text)
+                .collect(Collectors.joining());
     }
 
     private Optional<String> findOutage(ClusterSnapshot snapshot, List<Node> down) {

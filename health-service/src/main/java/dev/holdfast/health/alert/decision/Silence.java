@@ -3,6 +3,7 @@ package dev.holdfast.health.alert.decision;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +16,9 @@ import java.util.Optional;
  * @param labels labels that an alert must have
  * @param reason reason
  * @param createdBy name of the caller who created the silence
- * @param startsAt start time
- * @param endsAt end time
+ * @param startsAt start of the current or next period
+ * @param endsAt end of that period
+ * @param repeatEvery time between the starts of two periods. Absent if there is only one.
  * @param version revision of the last change
  */
 @RecordBuilder
@@ -28,6 +30,7 @@ public record Silence(
         String createdBy,
         Instant startsAt,
         Instant endsAt,
+        Optional<Duration> repeatEvery,
         Revision version)
         implements SilenceBuilder.With {
 
@@ -35,12 +38,24 @@ public record Silence(
         labels = Map.copyOf(labels);
     }
 
+    /** Returns whether the silence has not ended. It may not have started yet. */
     public boolean isActive(Instant now) {
-        return now.isBefore(endsAt);
+        return repeatEvery.isPresent() || now.isBefore(endsAt);
+    }
+
+    /** Returns the silence with the times of its current or next period. */
+    public Silence at(Instant now) {
+        return repeatEvery
+                .filter(_ -> !now.isBefore(endsAt))
+                .map(interval ->
+                        interval.multipliedBy(Duration.between(endsAt, now).dividedBy(interval) + 1))
+                .map(shift -> withStartsAt(startsAt.plus(shift)).withEndsAt(endsAt.plus(shift)))
+                .orElse(this);
     }
 
     public boolean matches(AlertKey alert, Instant now) {
         return isActive(now)
+                && !now.isBefore(at(now).startsAt())
                 && rule.map(alert.rule()::equals).orElse(true)
                 && alert.labels().entrySet().containsAll(labels.entrySet());
     }

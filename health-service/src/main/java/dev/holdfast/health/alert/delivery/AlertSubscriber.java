@@ -100,7 +100,7 @@ public final class AlertSubscriber implements Subscriber {
         List<Alert> firing = backlog.state().firing().stream()
                 .filter(alert -> alert.releasedAt().isPresent() && receiver.accepts(alert))
                 .toList();
-        if (!receivers.attempt(receiverName, () -> current.send(changes, firing))) {
+        if (!receivers.deliver(receiverName, () -> current.send(changes, firing))) {
             return new Failed();
         }
         if (!batch.isEmpty()) {
@@ -121,6 +121,7 @@ public final class AlertSubscriber implements Subscriber {
     @Override
     public void release() {
         sender = null;
+        receivers.release(receiverName);
         delivered = Optional.empty();
     }
 

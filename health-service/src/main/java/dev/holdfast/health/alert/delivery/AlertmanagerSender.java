@@ -5,6 +5,7 @@ import dev.holdfast.health.alert.decision.Silence;
 import dev.holdfast.health.alert.state.AlertSettings;
 import dev.holdfast.health.notification.WebhookSender;
 import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -102,8 +103,15 @@ final class AlertmanagerSender implements AlertSender {
         labels.put("severity", alert.severity().name().toLowerCase(Locale.ROOT));
         // Without this label, an alert that resolved while it was silenced would not notify when it fires again.
         labels.put("incident", Long.toString(alert.id()));
+        // A cluster's label must not replace one of these, or pose as one that silences match.
+        alert.clusterLabels().forEach((name, value) -> {
+            if (!Signal.LABELS.contains(name)) {
+                labels.putIfAbsent(name, value);
+            }
+        });
         Map<String, String> annotations =
                 new TreeMap<>(Map.of("summary", alert.summary(), "runbook_url", settings.runbookUrl(alert.rule())));
+        annotations.put("next_command", alert.rule().nextCommand(alert.labels()));
         alert.acknowledgement().ifPresent(acknowledgement -> annotations.put("acknowledged_by", acknowledgement.by()));
         return Map.of(
                 "labels", labels,
@@ -111,7 +119,7 @@ final class AlertmanagerSender implements AlertSender {
                 // Alertmanager rejects an alert that ends before it starts.
                 "startsAt", endsAt.isBefore(alert.startedAt()) ? endsAt : alert.startedAt(),
                 "endsAt", endsAt,
-                "generatorURL", settings.consoleUrl());
+                "generatorURL", settings.consoleUrl(alert.labels()));
     }
 
     /** Finds the copies by their author, so that no replica has to remember their IDs. */

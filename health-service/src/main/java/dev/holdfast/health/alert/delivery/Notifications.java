@@ -38,8 +38,13 @@ final class Notifications {
                 alert.summary().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         return alert.resolvedAt().isPresent()
                 ? "*RESOLVED* [%s] %s".formatted(settings.installation(), summary)
-                : "*%s* [%s] %s <%s|Runbook>"
+                : "*%s* [%s] %s Next: `%s` <%s|Console> <%s|Runbook>"
                         .formatted(
-                                alert.severity(), settings.installation(), summary, settings.runbookUrl(alert.rule()));
+                                alert.severity(),
+                                settings.installation(),
+                                summary,
+                                alert.rule().nextCommand(alert.labels()),
+                                settings.consoleUrl(alert.labels()),
+                                settings.runbookUrl(alert.rule()));
     }
 }

@@ -15,6 +15,7 @@ import dev.holdfast.platform.store.ResourceKey;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,12 @@ public final class AlertResources {
     private AlertResources() {}
 
     public static AlertState read(StateView view) {
-        return new AlertState(view.now(), view.resources(RULE), view.resources(FIRING), view.resources(SILENCE));
+        Instant now = view.now();
+        return new AlertState(
+                now,
+                view.resources(RULE),
+                view.resources(FIRING),
+                view.resources(SILENCE).stream().map(silence -> silence.at(now)).toList());
     }
 
     /** Returns up to {@code limit} alerts that resolved after the revision, oldest first. */

@@ -3,6 +3,7 @@ package dev.holdfast.health.alert.state;
 import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Severity;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.DnsLabel;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -86,6 +87,12 @@ public record AlertSettings(
 
     public String consoleUrl() {
         return externalUrl.toString().replaceFirst("/*$", "/");
+    }
+
+    /** Returns the console's page for the resource with these labels. */
+    public String consoleUrl(Map<String, String> labels) {
+        return consoleUrl()
+                + (labels.containsKey(Signal.CLUSTER) ? "#/clusters/" + labels.get(Signal.CLUSTER) : "#/alerts");
     }
 
     public String runbookUrl(AlertType rule) {

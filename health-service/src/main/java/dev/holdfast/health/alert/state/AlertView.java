@@ -19,6 +19,9 @@ import java.util.TreeMap;
  * @param severity severity of the rule when the alert fired
  * @param labels affected resource, by {@code region}, {@code cluster}, {@code node}, {@code plan} or {@code component}
  * @param summary description of the condition when the alert fired
+ * @param clusterLabels labels that the affected cluster had when the alert fired, such as its team
+ * @param nextCommand command to run first. It changes nothing.
+ * @param consoleUrl link to the affected resource in the console
  * @param runbookUrl link to the rule's runbook
  * @param startedAt when the condition began
  * @param resolvedAt when the alert resolved. Absent while it fires.
@@ -32,6 +35,9 @@ public record AlertView(
         Severity severity,
         Map<String, String> labels,
         String summary,
+        Map<String, String> clusterLabels,
+        String nextCommand,
+        String consoleUrl,
         String runbookUrl,
         Instant startedAt,
         Optional<Instant> resolvedAt,
@@ -53,6 +59,9 @@ public record AlertView(
                 alert.severity(),
                 new TreeMap<>(alert.labels()),
                 alert.summary(),
+                new TreeMap<>(alert.clusterLabels()),
+                alert.rule().nextCommand(alert.labels()),
+                settings.consoleUrl(alert.labels()),
                 settings.runbookUrl(alert.rule()),
                 alert.startedAt(),
                 alert.resolvedAt(),

@@ -94,6 +94,7 @@ class AlertmanagerSenderIT {
                 "ops",
                 Instant.now(),
                 Instant.now().plusSeconds(600),
+                Optional.empty(),
                 Revision.NONE);
         sender.replaceSilences(List.of(silence));
         sender("silenced", Clock.systemUTC()).replaceSilences(List.of(silence));

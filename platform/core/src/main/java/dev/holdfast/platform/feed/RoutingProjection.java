@@ -17,6 +17,7 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.replication.BlockedFailoverRemedies;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.PendingDataLossCheck;
@@ -81,7 +82,8 @@ public final class RoutingProjection {
                         stored.unavailable(),
                         settings.check().dependsOn(),
                         stored.primary().map(primary -> primaryStatus(primary, settings)),
-                        sparesStatus(stored)));
+                        sparesStatus(stored),
+                        settings.labels()));
     }
 
     private static ClusterRouting routing(ClusterSnapshot stored) {

@@ -31,7 +31,7 @@ class PostgresStoreIT extends ClusterStateStoreContract {
                 + " resource, node, node_health,"
                 + " node_heartbeat, observer, observer_isolation, opinion, operation, lease,"
                 + " operation_schedule,"
-                + " idempotency_key, journal_cursor");
+                + " idempotency_key, journal_cursor, availability_rollup, incident");
         return new StoreComponents(
                 opened.store(), opened.leases(), opened.observers(), opened.heartbeats(), opened.retention());
     }

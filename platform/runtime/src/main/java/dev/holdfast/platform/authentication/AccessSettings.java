@@ -1,10 +1,13 @@
 package dev.holdfast.platform.authentication;
 
+import dev.holdfast.api.access.Grant;
 import dev.holdfast.api.access.Scope;
+import dev.holdfast.api.access.TokenHolder;
 import java.io.File;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -46,10 +49,16 @@ public record AccessSettings(
      * @param sha256 the SHA-256 of the token, as 64 hexadecimal digits. During a rotation, several, separated by spaces
      * @param sha256File a file that contains the value of {@code sha256}, instead of that setting. A change takes effect
      *     within 2 s
-     * @param scopes at least one of {@code read}, {@code operate}, {@code admin}, {@code metrics}, {@code service},
+     * @param scopes at least one of {@code read}, {@code operate}, {@code admin}, {@code heartbeat}, {@code metrics}, {@code service},
      *     {@code gateway}, {@code agent}, {@code gateway-stats}, {@code node-control} and {@code host-control}
+     * @param clusterLabels limits the scopes to the clusters that have all of these labels
      */
-    public record Token(String name, Optional<String> sha256, Optional<File> sha256File, Set<Scope> scopes) {
+    public record Token(
+            String name,
+            Optional<String> sha256,
+            Optional<File> sha256File,
+            Set<Scope> scopes,
+            @DefaultValue Map<String, String> clusterLabels) {
 
         private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,62}");
 
@@ -69,6 +78,20 @@ public record AccessSettings(
             if (scopes.isEmpty()) {
                 throw new IllegalArgumentException("holdfast.access.tokens[].scopes of " + name + " must not be empty");
             }
+            clusterLabels = Map.copyOf(clusterLabels);
+        }
+
+        /** @throws IllegalArgumentException if it has cluster labels, and a scope that cannot be limited */
+        TokenHolder holder() {
+            return clusterLabels.isEmpty()
+                    ? new TokenHolder(name, scopes, List.of())
+                    : new TokenHolder(
+                            name,
+                            Set.of(),
+                            scopes.stream()
+                                    .sorted()
+                                    .map(scope -> new Grant(scope, clusterLabels))
+                                    .toList());
         }
 
         /** @throws IllegalArgumentException unless {@code text} is one or more hashes, separated by white space */

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.authentication;
 
+import dev.holdfast.api.access.Grant;
 import dev.holdfast.api.access.Scope;
 import java.net.URI;
 import java.util.Collection;
@@ -25,6 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param readRoles the values of that claim that grant the scope {@code read}
  * @param operateRoles the values of that claim that grant the scope {@code operate}
  * @param adminRoles the values of that claim that grant the scope {@code admin}
+ * @param grants scopes that roles have only for some clusters
  */
 @ConfigurationProperties("holdfast.access.oidc")
 public record OidcSettings(
@@ -36,13 +38,33 @@ public record OidcSettings(
         @DefaultValue("groups") String rolesClaim,
         @DefaultValue Set<String> readRoles,
         @DefaultValue Set<String> operateRoles,
-        @DefaultValue Set<String> adminRoles) {
+        @DefaultValue Set<String> adminRoles,
+        @DefaultValue List<RoleGrant> grants) {
+
+    /**
+     * A scope that a role has for some clusters.
+     *
+     * @param role a value of the roles claim
+     * @param scope {@code read}, {@code operate} or {@code admin}
+     * @param clusterLabels labels that a cluster must all have
+     */
+    public record RoleGrant(
+            String role, Scope scope, @DefaultValue Map<String, String> clusterLabels) {
+
+        public RoleGrant {
+            if (role == null || role.isBlank()) {
+                throw new IllegalArgumentException("holdfast.access.oidc.grants[].role is required");
+            }
+            clusterLabels = new Grant(scope, clusterLabels).clusterLabels();
+        }
+    }
 
     public OidcSettings {
         loginScopes = List.copyOf(loginScopes);
         readRoles = Set.copyOf(readRoles);
         operateRoles = Set.copyOf(operateRoles);
         adminRoles = Set.copyOf(adminRoles);
+        grants = List.copyOf(grants);
         if (issuer.isPresent() && !isSecure(issuer.get())) {
             throw new IllegalArgumentException("holdfast.access.oidc.issuer must be an https URL, or an http URL of"
                     + " localhost (got " + issuer.get() + ")");
@@ -50,9 +72,14 @@ public record OidcSettings(
         if (issuer.isPresent() && audience.isBlank()) {
             throw new IllegalArgumentException("holdfast.access.oidc.audience must not be empty");
         }
-        if (issuer.isPresent() && readRoles.isEmpty() && operateRoles.isEmpty() && adminRoles.isEmpty()) {
-            throw new IllegalArgumentException("holdfast.access.oidc needs read-roles, operate-roles or admin-roles;"
-                    + " without them, no user would have access");
+        if (issuer.isPresent()
+                && readRoles.isEmpty()
+                && operateRoles.isEmpty()
+                && adminRoles.isEmpty()
+                && grants.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "holdfast.access.oidc needs read-roles, operate-roles, admin-roles or grants;"
+                            + " without them, no user would have access");
         }
     }
 
@@ -62,6 +89,13 @@ public record OidcSettings(
                 && ("https".equals(url.getScheme())
                         || ("http".equals(url.getScheme())
                                 && Set.of("localhost", "127.0.0.1", "[::1]").contains(url.getHost())));
+    }
+
+    List<Grant> grantsOf(Collection<?> roles) {
+        return grants.stream()
+                .filter(grant -> roles.contains(grant.role()))
+                .map(grant -> new Grant(grant.scope(), grant.clusterLabels()))
+                .toList();
     }
 
     Set<Scope> scopesOf(Collection<?> roles) {

@@ -1,5 +1,7 @@
 package dev.holdfast.platform.authentication;
 
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
@@ -109,9 +111,21 @@ final class OidcVerifier {
                         "The signing keys of " + issuer + " cannot be loaded. Retry, or use a static token.");
             }
             throw new ProblemException(
-                    ProblemCode.UNAUTHENTICATED, "The token is not signed by the identity provider.");
+                    ProblemCode.UNAUTHENTICATED,
+                    isEdDsa(token)
+                            ? "The token is signed with EdDSA, which is not supported. Have the provider use RS256, PS256 or ES256."
+                            : "The token is not signed by the identity provider.");
         }
-        return new TokenHolder(nameOf(jwt), settings.scopesOf(rolesOf(jwt)));
+        return new TokenHolder(nameOf(jwt), settings.scopesOf(rolesOf(jwt)), settings.grantsOf(rolesOf(jwt)));
+    }
+
+    private static boolean isEdDsa(String token) {
+        try {
+            return JWSAlgorithm.Family.ED.contains(
+                    JWSObject.parse(token).getHeader().getAlgorithm());
+        } catch (ParseException e) {
+            return false;
+        }
     }
 
     /** The prefix separates users from static tokens. The name is sent in headers, so it is encoded as ASCII. */

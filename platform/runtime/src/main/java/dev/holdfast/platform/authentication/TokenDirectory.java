@@ -74,7 +74,7 @@ public final class TokenDirectory {
     public synchronized void reload() {
         Map<String, TokenHolder> holders = new HashMap<>();
         for (AccessSettings.Token token : settings.tokens()) {
-            TokenHolder holder = new TokenHolder(token.name(), token.scopes());
+            TokenHolder holder = token.holder();
             hashesOf(token).forEach(hash -> holders.putIfAbsent(hash, holder));
         }
         holdersByHash = Map.copyOf(holders);

@@ -6,6 +6,8 @@ import dev.holdfast.api.problem.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
@@ -16,6 +18,8 @@ import org.springframework.security.oauth2.server.resource.introspection.OpaqueT
 
 /** Authenticates static tokens and, if a provider is configured, OpenID Connect access tokens. Thread-safe. */
 public final class TokenIntrospector implements OpaqueTokenIntrospector {
+
+    private static final String HOLDER = "holder";
 
     private final TokenDirectory staticTokens;
     private final Optional<OidcVerifier> oidc;
@@ -43,8 +47,15 @@ public final class TokenIntrospector implements OpaqueTokenIntrospector {
         }
         return new DefaultOAuth2AuthenticatedPrincipal(
                 holder.name(),
-                Map.of(OAuth2TokenIntrospectionClaimNames.SUB, holder.name()),
+                Map.of(OAuth2TokenIntrospectionClaimNames.SUB, holder.name(), HOLDER, holder),
                 List.copyOf(AuthorityUtils.createAuthorityList(holder.authorities())));
+    }
+
+    /** Returns the holder of the token with which a request was authenticated; empty if it is anonymous. */
+    public static Optional<TokenHolder> holderOf(@Nullable Authentication authentication) {
+        return authentication != null && authentication.getPrincipal() instanceof OAuth2AuthenticatedPrincipal principal
+                ? Optional.ofNullable(principal.<TokenHolder>getAttribute(HOLDER))
+                : Optional.empty();
     }
 
     /** Returns the response to a request that could not be authenticated. */

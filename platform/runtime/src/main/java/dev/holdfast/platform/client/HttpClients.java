@@ -8,6 +8,7 @@ import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.api.gateway.RequestOutcomesApi;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.network.Endpoint;
@@ -36,14 +37,24 @@ public final class HttpClients {
 
     /** The interfaces that gateways and agents serve. */
     private static final Map<Class<?>, Scope> AUDIENCES = Map.of(
-            GatewayNodesApi.class, Scope.GATEWAY_STATS,
-            GatewayTrafficApi.class, Scope.GATEWAY_STATS,
-            RegionTrafficApi.class, Scope.GATEWAY_STATS,
-            AgentApi.class, Scope.NODE_CONTROL,
-            AgentStreamApi.class, Scope.NODE_CONTROL,
-            BackupAgentApi.class, Scope.NODE_CONTROL,
-            ObjectsApi.class, Scope.NODE_CONTROL,
-            HostApi.class, Scope.HOST_CONTROL);
+            GatewayNodesApi.class,
+            Scope.GATEWAY_STATS,
+            GatewayTrafficApi.class,
+            Scope.GATEWAY_STATS,
+            RegionTrafficApi.class,
+            Scope.GATEWAY_STATS,
+            RequestOutcomesApi.class,
+            Scope.GATEWAY_STATS,
+            AgentApi.class,
+            Scope.NODE_CONTROL,
+            AgentStreamApi.class,
+            Scope.NODE_CONTROL,
+            BackupAgentApi.class,
+            Scope.NODE_CONTROL,
+            ObjectsApi.class,
+            Scope.NODE_CONTROL,
+            HostApi.class,
+            Scope.HOST_CONTROL);
 
     private final RestClient.Builder builder;
     private final HttpClient http;

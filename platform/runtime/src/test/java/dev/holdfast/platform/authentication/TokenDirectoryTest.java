@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +84,8 @@ class TokenDirectoryTest {
     }
 
     private AccessSettings.Token fromFile(String name) {
-        return new AccessSettings.Token(name, Optional.empty(), Optional.of(hashes.toFile()), Set.of(Scope.READ));
+        return new AccessSettings.Token(
+                name, Optional.empty(), Optional.of(hashes.toFile()), Set.of(Scope.READ), Map.of());
     }
 
     private TokenDirectory load(AccessSettings.Token... tokens) {

@@ -125,7 +125,11 @@ class TokenIntrospectorTest {
 
     private static TokenIntrospector introspector(String issuer, String rolesClaim) {
         AccessSettings.Token emergency = new AccessSettings.Token(
-                "emergency", Optional.of(TokenDirectory.sha256("static.token")), Optional.empty(), Set.of(Scope.ADMIN));
+                "emergency",
+                Optional.of(TokenDirectory.sha256("static.token")),
+                Optional.empty(),
+                Set.of(Scope.ADMIN),
+                Map.of());
         return new TokenIntrospector(
                 new TokenDirectory(new AccessSettings(List.of(emergency), Optional.empty(), Optional.empty())),
                 new OidcSettings(
@@ -137,7 +141,8 @@ class TokenIntrospectorTest {
                         rolesClaim,
                         Set.of("viewers"),
                         Set.of("on-call"),
-                        Set.of("admins")));
+                        Set.of("admins"),
+                        List.of()));
     }
 
     private List<String> scopes(TokenIntrospector introspector, Map<String, ?> claims) {

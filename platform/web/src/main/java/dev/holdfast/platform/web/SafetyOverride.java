@@ -8,12 +8,16 @@ import java.util.Set;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * Authorizes overrides of safety rules, such as {@code force=true}. They require the admin scope and a reason for the
  * journal.
  */
 public final class SafetyOverride {
+
+    private static final String ATTRIBUTE = SafetyOverride.class.getName();
 
     private SafetyOverride() {}
 
@@ -40,11 +44,21 @@ public final class SafetyOverride {
         boolean isAllowed = authentication != null
                 && AuthorityUtils.authorityListToSet(authentication.getAuthorities()).stream()
                         .anyMatch(Set.of(Scope.ADMIN.authority(), Scope.SERVICE.authority())::contains);
-        if (!isAllowed) {
+        if (!isAllowed && !isAdminOfCluster()) {
             throw new ProblemException(ProblemCode.FORBIDDEN, override + " requires a token with the scope admin.");
         }
         if (reason.filter(given -> !given.isBlank()).isEmpty()) {
             throw ProblemException.ofField(ProblemCode.VALIDATION_FAILED, "reason", "is required with " + override);
         }
+    }
+
+    /** Allows overrides for the rest of the current request, whose caller has the scope {@code admin} for its cluster. */
+    public static void allowForCurrentRequest() {
+        RequestContextHolder.currentRequestAttributes().setAttribute(ATTRIBUTE, true, RequestAttributes.SCOPE_REQUEST);
+    }
+
+    private static boolean isAdminOfCluster() {
+        RequestAttributes request = RequestContextHolder.getRequestAttributes();
+        return request != null && request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST) != null;
     }
 }

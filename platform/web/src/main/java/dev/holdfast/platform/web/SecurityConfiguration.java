@@ -9,10 +9,12 @@ import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.authentication.TokenIntrospector;
 import dev.holdfast.platform.client.CredentialsConfiguration;
 import dev.holdfast.platform.tls.InternalTlsSettings;
+import java.util.Optional;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.server.ConfigurableWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -58,7 +60,12 @@ class SecurityConfiguration {
     }
 
     @Bean
-    SecurityFilterChain controlApi(HttpSecurity http, ProblemWriter problems, InternalTlsSettings tls)
+    SecurityFilterChain controlApi(
+            HttpSecurity http,
+            ProblemWriter problems,
+            InternalTlsSettings tls,
+            ApplicationEventPublisher events,
+            Optional<GrantEnforcement> grants)
             throws Exception {
         if (tls.requireClientCertificate()) {
             http.addFilterBefore(new ClientCertificateFilter(problems), BearerTokenAuthenticationFilter.class);
@@ -66,9 +73,12 @@ class SecurityConfiguration {
         if (tls.hasCommonNames()) {
             http.addFilterAfter(new CommonNameFilter(tls, problems), BearerTokenAuthenticationFilter.class);
         }
-        AccessDeniedHandler forbidden = (request, response, e) -> problems.write(
-                response, ProblemCode.FORBIDDEN, missingScopeMessage(request.getMethod(), request.getRequestURI()));
-        return http.authorizeHttpRequests(requests -> requests.anyRequest().access(byRequiredScope()))
+        AccessDeniedHandler forbidden = (request, response, e) -> {
+            String message = missingScopeMessage(request.getMethod(), request.getRequestURI());
+            AccessDenial.report(events, request, message);
+            problems.write(response, ProblemCode.FORBIDDEN, message);
+        };
+        return http.authorizeHttpRequests(requests -> requests.anyRequest().access(byRequiredScope(grants.isPresent())))
                 .oauth2ResourceServer(server -> server.opaqueToken(tokens -> {})
                         .authenticationEntryPoint((request, response, e) -> {
                             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
@@ -101,11 +111,22 @@ class SecurityConfiguration {
         }
     }
 
-    private static AuthorizationManager<RequestAuthorizationContext> byRequiredScope() {
-        return (authentication, context) -> new AuthorizationDecision(RequiredScope.isSatisfied(
-                context.getRequest().getMethod(),
-                context.getRequest().getRequestURI(),
-                AuthorityUtils.authorityListToSet(authentication.get().getAuthorities())));
+    private static AuthorizationManager<RequestAuthorizationContext> byRequiredScope(boolean enforcesGrants) {
+        return (authentication, context) -> {
+            String method = context.getRequest().getMethod();
+            String path = context.getRequest().getRequestURI();
+            return new AuthorizationDecision(RequiredScope.isSatisfied(
+                            method,
+                            path,
+                            AuthorityUtils.authorityListToSet(
+                                    authentication.get().getAuthorities()))
+                    || (enforcesGrants
+                            && path.startsWith("/api/v1/")
+                            && TokenIntrospector.holderOf(authentication.get())
+                                    .filter(holder ->
+                                            !holder.clustersFor(method, path).selectsNothing())
+                                    .isPresent()));
+        };
     }
 
     private static String missingScopeMessage(String method, String path) {

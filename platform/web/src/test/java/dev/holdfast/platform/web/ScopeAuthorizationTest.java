@@ -146,6 +146,7 @@ class ScopeAuthorizationTest {
                                 "(GET|POST) .*|.*/(admin-state|heartbeat|master-switch|routing-controls.*|silences/x)"))
                         .toList();
             case ADMIN -> forPeople;
+            case HEARTBEAT -> List.of("PUT /api/v1/nodes/x/heartbeat");
             case METRICS -> List.of("GET /actuator/prometheus");
             case SERVICE ->
                 List.of(
@@ -173,7 +174,8 @@ class ScopeAuthorizationTest {
                 List.of(
                         "GET /api/v1/gateway/nodes/x",
                         "GET /api/v1/gateway/clusters/x/nodes",
-                        "GET /api/v1/gateway/traffic");
+                        "GET /api/v1/gateway/traffic",
+                        "GET /api/v1/gateway/outcomes");
             case NODE_CONTROL -> NODE_AGENT;
             case HOST_CONTROL -> HOST_AGENT;
         };

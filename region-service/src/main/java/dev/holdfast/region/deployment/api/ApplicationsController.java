@@ -7,11 +7,14 @@ import dev.holdfast.api.Page;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.declaration.Confirmation;
+import dev.holdfast.region.declaration.TeamLimits;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.request.Pagination;
@@ -27,6 +30,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -58,13 +62,17 @@ class ApplicationsController {
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(operationId = "listApplications", summary = "List applications", description = "Sorted by ID.")
     Page<ApplicationView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<ClusterId> after) {
         return store.read(view -> {
+            Predicate<Optional<ClusterId>> allowed = ClusterAccess.current().filter(view);
             Page<Application> page = Pagination.page(
-                    view.resources(RegionResources.APPLICATION),
+                    view.resources(RegionResources.APPLICATION).stream()
+                            .filter(application -> allowed.test(Optional.of(application.cluster())))
+                            .toList(),
                     application -> application.cluster().value(),
                     after.map(ClusterId::value),
                     limit);
@@ -104,10 +112,11 @@ class ApplicationsController {
                     Optional<ClusterId> confirm,
             @RequestBody ApplicationSpec declaration,
             WriteRequest request) {
-        return writes.execute(
-                request,
-                Optional.of(declaration),
-                change -> service.declare(change, request.preconditions(), id, declaration, new Confirmation(confirm)));
+        return writes.execute(request, Optional.of(declaration), change -> {
+            TeamLimits.checkApplication(
+                    ClusterAccess.current().selection(), declaration, change.resource(RegionResources.APPLICATION, id));
+            return service.declare(change, request.preconditions(), id, declaration, new Confirmation(confirm));
+        });
     }
 
     @GetMapping("/{id}/regions/{region}/scale")

@@ -7,6 +7,8 @@ import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.Page;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -24,6 +26,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -50,6 +53,7 @@ class DeploymentsController {
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(operationId = "listDeployments", summary = "List deployments", description = """
             With `application`, returns its deployments, newest first. Otherwise returns the latest deployment of \
             each application.""")
@@ -59,13 +63,21 @@ class DeploymentsController {
             @RequestParam Optional<DeploymentId> after) {
         if (application.isEmpty()) {
             return Pagination.page(
-                    store.<List<DeploymentView>>read(DeploymentService::latestPerApplication),
+                    store.<List<DeploymentView>>read(view -> {
+                        Predicate<Optional<ClusterId>> allowed =
+                                ClusterAccess.current().filter(view);
+                        return DeploymentService.latestPerApplication(view).stream()
+                                .filter(latest -> allowed.test(Optional.of(latest.application())))
+                                .toList();
+                    }),
                     deployment -> deployment.id().value(),
                     after.map(DeploymentId::value),
                     limit);
         }
-        List<DeploymentView> found =
-                store.read(view -> DeploymentService.listFor(view, application.get(), after, limit + 1));
+        List<DeploymentView> found = store.read(view -> {
+            ClusterAccess.current().require(view, application.get());
+            return DeploymentService.listFor(view, application.get(), after, limit + 1);
+        });
         return Pagination.page(found, deployment -> deployment.id().value(), Optional.empty(), limit);
     }
 
@@ -79,12 +91,18 @@ class DeploymentsController {
     @PostMapping(
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
+    @ChecksClusterAccess
     @Operation(operationId = "startDeployment", summary = "Start a deployment", description = """
             Deploys a release to all regions of the application. Supersedes an unfinished deployment. A region that \
             is off is skipped, and catches up before it receives traffic again.""")
     @ApiResponse(responseCode = "202", description = "Started")
     ResponseEntity<DeploymentView> start(@RequestBody DeploymentRequest body, WriteRequest request) {
-        return writes.execute(request, Optional.of(body), change -> service.start(change, body));
+        return writes.execute(request, Optional.of(body), change -> {
+            // A missing application is reported by the validation.
+            Optional.ofNullable(body.application())
+                    .ifPresent(id -> ClusterAccess.current().require(change, id));
+            return service.start(change, body);
+        });
     }
 
     @PostMapping(path = "/{id}/pause", consumes = JSON, produces = JSON)

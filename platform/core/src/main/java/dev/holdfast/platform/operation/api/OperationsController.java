@@ -5,6 +5,8 @@ import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.access.ChecksClusterAccess;
+import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
@@ -50,6 +52,7 @@ class OperationsController {
     }
 
     @GetMapping
+    @ChecksClusterAccess
     @Operation(
             operationId = "listOperations",
             summary = "List operations",
@@ -60,7 +63,14 @@ class OperationsController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
         return OperationView.page(
-                after, limit, before -> store.read(view -> view.operations(cluster, state, before, limit + 1)));
+                after,
+                limit,
+                before -> store.read(view -> ClusterAccess.current()
+                        .merge(
+                                view,
+                                cluster,
+                                each -> view.operations(each, state, before, limit + 1),
+                                found -> found.version())));
     }
 
     @GetMapping("/{id}")

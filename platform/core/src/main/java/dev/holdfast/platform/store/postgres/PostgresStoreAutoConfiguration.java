@@ -70,6 +70,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Import({
     StoreRepositories.class,
     StoreEncryption.class,
+    PostgresAvailabilityHistory.class,
     PostgresLeases.class,
     PostgresNodeHeartbeats.class,
     PostgresRetention.class

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.platform.store.AvailabilityHistory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.EncryptionKeys;
 import dev.holdfast.platform.store.Leases;
@@ -135,6 +136,10 @@ public final class PostgresStoreFixture implements AutoCloseable {
 
     ReplicaReports reports() {
         return context.getBean(ReplicaReports.class);
+    }
+
+    AvailabilityHistory history() {
+        return context.getBean(AvailabilityHistory.class);
     }
 
     public StoreRetention retention() {

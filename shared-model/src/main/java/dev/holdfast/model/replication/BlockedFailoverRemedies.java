@@ -1,17 +1,14 @@
-package dev.holdfast.platform.feed;
-
-import dev.holdfast.model.replication.Rejection;
+package dev.holdfast.model.replication;
 
 /** Recommended operator actions for a blocked failover. See {@code docs/concepts/failover.md}. */
-final class BlockedFailoverRemedies {
+public final class BlockedFailoverRemedies {
 
     private static final String ALLOW_DATA_LOSS_HINT =
-            "If the old primary is permanently down, send POST …/failover with "
-                    + "allowDataLoss and a reason (requires the admin scope).";
+            "As a last resort, the runbook describes a failover with allowDataLoss.";
 
     private BlockedFailoverRemedies() {}
 
-    static String forCode(Rejection.Code code) {
+    public static String forCode(Rejection.Code code) {
         return switch (code) {
             case PAUSED -> "Resume automatic failover, or fail over manually.";
             case VERDICT_UNKNOWN ->
@@ -24,7 +21,8 @@ final class BlockedFailoverRemedies {
                         + "manages this cluster. See STALE_RECORD in docs/concepts/failover.md.";
             case RESTORE_IN_PROGRESS -> "Wait for the restore. If it has failed, start another one.";
             case TOO_FEW_STANDBYS ->
-                "Restore the standbys. The failover then continues automatically. " + ALLOW_DATA_LOSS_HINT;
+                "Start or resume the agents and servers that the reason names. The failover then continues automatically,"
+                        + " and loses no data. `holdfast doctor` shows the state of each.";
             case NO_CANDIDATE ->
                 "Restore or enable a standby, or remove its nofailover tag. "
                         + "The failover then continues automatically. " + ALLOW_DATA_LOSS_HINT;
@@ -45,7 +43,8 @@ final class BlockedFailoverRemedies {
                 "Check the log of the new primary for disk, memory or synchronous replication "
                         + "problems. Verification is retried.";
             case SLOTS_NOT_SYNCHRONIZED -> "Let the consumers of the failover slots catch up, and retry.";
-            case PRIMARY_UNHEALTHY -> "Use a failover instead. A switchover requires a healthy primary.";
+            case PRIMARY_UNHEALTHY ->
+                "Repair the primary or its agent, and retry. Use a failover only if its server has failed.";
             case OPERATION_IN_PROGRESS, SCHEDULE_MISSED, AGENT_UNREACHABLE, POINT_OF_NO_RETURN, UNKNOWN ->
                 "Wait, check the cluster state, and retry.";
             case STALE_EPOCH, REASON_MISSING, NO_FAILOVER_IN_PROGRESS, NODE_IS_PRIMARY ->

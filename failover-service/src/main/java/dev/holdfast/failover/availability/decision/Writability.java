@@ -1,0 +1,168 @@
+package dev.holdfast.failover.availability.decision;
+
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
+import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
+import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Whether a PostgreSQL cluster acknowledges commits, according to one set of reports.
+ *
+ * @param at when the evidence was produced, on the store's clock
+ * @param cause why the cluster is not writable; otherwise empty
+ * @param unconfirmed the LSN that the synchronous standbys have confirmed, if the primary has flushed more
+ */
+public record Writability(State state, Instant at, String cause, Optional<Lsn> unconfirmed) {
+
+    /** Standbys keep a broken connection for several seconds, so they vouch for a primary only after this time. */
+    static final Duration DETECTION_TIME = Duration.ofSeconds(10);
+
+    public enum State {
+        WRITABLE,
+        UNWRITABLE,
+        UNKNOWN
+    }
+
+    /** Assesses the cluster. The result is {@code WRITABLE} only on evidence. */
+    public static Writability of(FailoverSnapshot snapshot, ClusterSnapshot cluster) {
+        FailoverConditions conditions = new FailoverConditions(snapshot, FailoverSafetyRules.DEFAULT);
+        Optional<NodeObservation> latest = conditions.latestReport(conditions.primary());
+        return latest.filter(report -> !report.freshness().overdue())
+                .map(report -> ofReport(conditions, cluster, report))
+                .orElseGet(() -> withoutReport(conditions, cluster, latest));
+    }
+
+    private static Writability ofReport(
+            FailoverConditions conditions, ClusterSnapshot cluster, NodeObservation report) {
+        Instant at = conditions.snapshot().now().minus(report.age());
+        Optional<Duration> stalled = report.conditions().writesStalledFor();
+        boolean unresponsive = report.postgres() == NodeObservation.Postgres.UP;
+        if (unresponsive && !isReplaced(conditions)) {
+            return unknown(at);
+        }
+        if (!report.isPrimary() || stalled.isPresent()) {
+            return unwritable(at, describePrimary(conditions, cluster, Optional.of(report), true));
+        }
+        if (report.sender().isEmpty()) {
+            // The primary is changing its settings.
+            return conditions.hasEnoughFollowers() ? writable(at, Optional.empty()) : unknown(at);
+        }
+        NodeObservation.Sender sender = report.sender().get();
+        SyncQuorum quorum = sender.effective();
+        List<NodeId> missing = quorum.standbys().stream()
+                .filter(node -> !sender.flushed().containsKey(node))
+                .toList();
+        if (quorum.standbys().size() - missing.size() < quorum.required()) {
+            return unwritable(at, describeStandbys(conditions, missing));
+        }
+        return writable(
+                at,
+                quorum.confirmedLsn(sender.flushed())
+                        .filter(lsn -> quorum.required() > 0
+                                && lsn.isBefore(report.position().flushed())));
+    }
+
+    private static Writability withoutReport(
+            FailoverConditions conditions, ClusterSnapshot cluster, Optional<NodeObservation> latest) {
+        Instant now = conditions.snapshot().now();
+        if (isReplaced(conditions) || conditions.isPrimaryDisconnected()) {
+            return unwritable(now, describePrimary(conditions, cluster, latest, false));
+        }
+        SyncQuorum quorum = conditions.primaryState().desired();
+        List<NodeId> down = quorum.standbys().stream()
+                .filter(node -> isUnhealthy(cluster, node))
+                .toList();
+        if (quorum.standbys().size() - down.size() < quorum.required()) {
+            return unwritable(now, describeStandbys(conditions, down));
+        }
+        boolean isVouchedFor = conditions.snapshot().verdict() == HealthStatus.HEALTHY
+                && latest.filter(report -> report.age().compareTo(DETECTION_TIME) > 0)
+                        .isPresent()
+                && quorum.required() > 0
+                && conditions.hasEnoughFollowers();
+        return isVouchedFor ? writable(now, Optional.empty()) : unknown(now);
+    }
+
+    /** Returns whether the observers or a failover have given up on the primary. */
+    private static boolean isReplaced(FailoverConditions conditions) {
+        FailoverPhase phase = conditions.record().phase();
+        return conditions.snapshot().verdict() == HealthStatus.UNHEALTHY
+                || phase == FailoverPhase.PROMOTING
+                || (phase == FailoverPhase.FENCING && !conditions.isSwitchover());
+    }
+
+    private static boolean isUnhealthy(ClusterSnapshot cluster, NodeId node) {
+        return cluster.healthOf(node)
+                .filter(health -> health.status() == HealthStatus.UNHEALTHY)
+                .isPresent();
+    }
+
+    private static String describePrimary(
+            FailoverConditions conditions,
+            ClusterSnapshot cluster,
+            Optional<NodeObservation> report,
+            boolean reachable) {
+        NodeId primary = conditions.primary();
+        return describeRequest(conditions.record())
+                .orElseGet(() -> "The primary "
+                        + NodeDiagnosis.of(primary, report, reachable)
+                                .map(NodeDiagnosis::toString)
+                                .orElse(primary + " runs as a standby")
+                        + (!reachable && isUnhealthy(cluster, primary) ? ", and fails its health checks." : "."));
+    }
+
+    /** Describes the operator's request that interrupts the primary; empty if there is none. */
+    private static Optional<String> describeRequest(PrimaryRecord record) {
+        NodeId primary = record.primaryState().primary();
+        return record.activeFailover()
+                .filter(failover -> failover.kind() != ActiveFailover.Kind.AUTOMATIC_FAILOVER
+                        && record.phase() != FailoverPhase.RECOVERING)
+                .map(failover -> "%s from %s: %s."
+                        .formatted(
+                                failover.kind() == ActiveFailover.Kind.SWITCHOVER ? "Switchover" : "Manual failover",
+                                failover.formerPrimary(),
+                                failover.cause()))
+                .or(() -> record.maintenanceTasks()
+                        .pendingRestart(primary)
+                        .map(_ -> "Requested restart of the primary " + primary + "."))
+                .or(() -> record.blocked()
+                        .filter(rejection -> rejection.code() == Rejection.Code.RESTORE_IN_PROGRESS)
+                        .map(_ -> "A restore replaced the data of the cluster."));
+    }
+
+    private static String describeStandbys(FailoverConditions conditions, List<NodeId> missing) {
+        return missing.stream()
+                .sorted()
+                .map(node -> NodeDiagnosis.of(conditions, node)
+                        .map(NodeDiagnosis::toString)
+                        .orElse(node + " is not connected"))
+                .collect(Collectors.joining("; ", "Commits waited for a synchronous standby: ", "."));
+    }
+
+    static Writability writable(Instant at, Optional<Lsn> unconfirmed) {
+        return new Writability(State.WRITABLE, at, "", unconfirmed);
+    }
+
+    public static Writability unwritable(Instant at, String cause) {
+        return new Writability(State.UNWRITABLE, at, cause, Optional.empty());
+    }
+
+    static Writability unknown(Instant at) {
+        return new Writability(State.UNKNOWN, at, "", Optional.empty());
+    }
+}

@@ -1,0 +1,118 @@
+package dev.holdfast.failover.availability.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.availability.Incident;
+import dev.holdfast.model.availability.Rollup;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.postgres.Lsn;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Test;
+
+class WriteTimelineTest {
+
+    private static final Instant START = Instant.parse("2026-03-01T12:00:50Z");
+
+    private final WriteTimeline timeline = new WriteTimeline(new ClusterId("db"));
+
+    /** Adds a sample every 250 ms, from {@code from} to {@code to} inclusive. */
+    private void sample(long from, long to, Function<Instant, Writability> state) {
+        for (long millis = from; millis <= to; millis += 250) {
+            timeline.add(START.plusMillis(millis), state.apply(START.plusMillis(millis)));
+        }
+    }
+
+    private static Writability up(Instant at) {
+        return Writability.writable(at, Optional.empty());
+    }
+
+    private static Writability down(Instant at) {
+        return Writability.unwritable(at, "It crashed.");
+    }
+
+    private static long sum(ClusterTimeline.Changes changes, ToLongFunction<Rollup> field) {
+        return changes.measurements().stream().mapToLong(field).sum();
+    }
+
+    @Test
+    void datesAnOutageFromWhenThePrimaryFellSilent() {
+        sample(0, 9000, WriteTimelineTest::up);
+        sample(9250, 10_750, Writability::unknown);
+        sample(11_000, 12_000, WriteTimelineTest::down);
+        sample(12_250, 13_000, WriteTimelineTest::up);
+
+        ClusterTimeline.Changes changes = timeline.drain();
+
+        assertThat(changes.incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.id()).isEqualTo("db-20260301-120059");
+            assertThat(incident.ongoing()).isFalse();
+            assertThat(incident.duration()).hasMillis(3000);
+            assertThat(incident.uncertainty()).hasMillis(2000);
+        });
+        assertThat(changes.measurements()).as("one for each minute").hasSize(2);
+        assertThat(sum(changes, Rollup::bad)).isEqualTo(3000);
+        assertThat(sum(changes, Rollup::good)).isEqualTo(10_000);
+    }
+
+    @Test
+    void countsNoTimeWithoutEvidence() {
+        sample(0, 1000, WriteTimelineTest::up);
+        sample(1250, 4750, Writability::unknown);
+        sample(5000, 6000, WriteTimelineTest::up);
+        sample(60_000, 61_000, WriteTimelineTest::up);
+
+        ClusterTimeline.Changes changes = timeline.drain();
+
+        assertThat(changes.incidents()).isEmpty();
+        assertThat(sum(changes, Rollup::good)).isEqualTo(3000);
+        assertThat(sum(changes, Rollup::observedMillis)).isEqualTo(3000);
+    }
+
+    @Test
+    void datesAnOutageFromWhenTheStandbysStoppedConfirming() {
+        sample(0, 750, WriteTimelineTest::up);
+        sample(1000, 4000, at -> Writability.writable(at, Optional.of(new Lsn(7))));
+        sample(4250, 5000, WriteTimelineTest::down);
+
+        assertThat(timeline.drain().incidents().getFirst().startedAt()).isEqualTo(START.plusMillis(1125));
+    }
+
+    @Test
+    void doesNotJoinOutagesAcrossALongGap() {
+        sample(0, 1000, WriteTimelineTest::down);
+        sample(3_600_000, 3_601_000, WriteTimelineTest::down);
+
+        assertThat(timeline.drain().incidents())
+                .extracting(Incident::duration)
+                .containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(1));
+    }
+
+    @Test
+    void continuesTheIncidentOfAnEarlierOwner() {
+        Incident stored = Incident.start(timeline.cluster(), START.minusSeconds(9), Duration.ZERO, "Earlier.");
+        sample(0, 1000, WriteTimelineTest::down);
+        timeline.resume(stored);
+        sample(1250, 1250, WriteTimelineTest::up);
+
+        assertThat(timeline.drain().incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.id()).isEqualTo(stored.id());
+            assertThat(incident.duration()).hasMillis(10_125);
+        });
+    }
+
+    @Test
+    void endsAnIncidentWhoseEndNobodySawWithThatUncertainty() {
+        sample(0, 1000, WriteTimelineTest::up);
+        timeline.resume(Incident.start(timeline.cluster(), START.minusSeconds(10), Duration.ZERO, "Earlier."));
+
+        assertThat(timeline.drain().incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.ongoing()).isFalse();
+            assertThat(incident.duration()).hasSeconds(5);
+            assertThat(incident.uncertainty()).hasSeconds(5);
+        });
+    }
+}
