@@ -11,6 +11,7 @@ import dev.holdfast.cli.action.EvacuateCommand;
 import dev.holdfast.cli.action.ExecuteCommand;
 import dev.holdfast.cli.action.FailbackCommand;
 import dev.holdfast.cli.action.FailoverCommand;
+import dev.holdfast.cli.action.MaintenanceCommand;
 import dev.holdfast.cli.action.PauseCommand;
 import dev.holdfast.cli.action.RestartCommand;
 import dev.holdfast.cli.action.RestoreCommand;
@@ -21,6 +22,7 @@ import dev.holdfast.cli.action.VerifyCommand;
 import dev.holdfast.cli.action.WaitCommand;
 import dev.holdfast.cli.alert.AcknowledgeCommand;
 import dev.holdfast.cli.alert.SilenceCommand;
+import dev.holdfast.cli.alert.TestReceiverCommand;
 import dev.holdfast.cli.deployment.DeployCommand;
 import dev.holdfast.cli.deployment.RolloutCommand;
 import dev.holdfast.cli.event.EventsCommand;
@@ -36,7 +38,11 @@ import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.resource.RunbookCommand;
 import dev.holdfast.cli.session.Converters;
 import dev.holdfast.cli.session.Environment;
+import dev.holdfast.cli.session.LoginCommand;
+import dev.holdfast.cli.session.LogoutCommand;
 import dev.holdfast.cli.session.Session;
+import dev.holdfast.cli.status.DoctorCommand;
+import dev.holdfast.cli.status.PostmortemCommand;
 import dev.holdfast.cli.status.StatusCommand;
 import dev.holdfast.cli.status.StoreCommand;
 import dev.holdfast.cli.status.VersionCommand;
@@ -95,6 +101,9 @@ public final class Holdfast {
             terminal.note("error: other users can read arguments; set HOLDFAST_TOKEN or use --token-file");
             return ExitCode.USAGE.value();
         }
+        if (List.of(arguments).equals(List.of("--version"))) {
+            return run(environment, "version", "--client");
+        }
         return commandLine(environment, arguments).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
     }
 
@@ -137,6 +146,8 @@ public final class Holdfast {
     private List<Object> commands() {
         return List.of(
                 new StatusCommand(session),
+                new DoctorCommand(session),
+                new PostmortemCommand(session),
                 new StoreCommand(session),
                 new GetCommand(session),
                 new DescribeCommand(session),
@@ -151,6 +162,7 @@ public final class Holdfast {
                 new DeployCommand(session),
                 new RolloutCommand(),
                 new DrainCommand(session),
+                new MaintenanceCommand(session),
                 new EnableCommand(session),
                 new RestartCommand(session),
                 new EvacuateCommand(session),
@@ -164,10 +176,13 @@ public final class Holdfast {
                 new RunbookCommand(session),
                 new AcknowledgeCommand(session),
                 new SilenceCommand(session),
+                new TestReceiverCommand(session),
                 new WaitCommand(session),
                 new ApproveCommand(session),
                 new DiscardCommand(session),
                 new CancelCommand(session),
+                new LoginCommand(session),
+                new LogoutCommand(session),
                 new VersionCommand(session));
     }
 

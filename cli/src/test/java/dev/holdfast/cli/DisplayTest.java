@@ -45,7 +45,12 @@ class DisplayTest {
         cli.on("GET /alerts?limit=10", """
                 {'items': [{'id': 7, 'severity': 'WARNING', 'rule': 'NODE_DOWN', 'summary': 'db-3 is down.'}], 'next': '7'}""");
         cli.on("GET /status", STATUS).on("GET /clusters/db/replication", """
-                {'standbys': [{'node': 'db-2', 'lagBytes': 52428800, 'streaming': false}, {'node': 'db-3', 'streaming': false}]}""");
+                {'standbys': [{'node': 'db-2', 'lagBytes': 52428800, 'streaming': false}, {'node': 'db-3', 'streaming': false}],
+                 'agents': [{'node': 'db-2', 'reachable': true},
+                            {'node': 'db-3', 'finding': 'db-3 has an unreachable agent', 'remedy': 'Resume it.'}]}""");
+        cli.on("GET /availability?limit=1000", """
+                {'items': [{'cluster': 'db', 'availability': 99.89999, 'target': 99.9, 'windowDays': 30,
+                            'errorBudgetRemaining': -0.01, 'unobserved': '61500ms'}]}""");
 
         assertThat(cli.run("status").assertExit(ExitCode.OK).out()).isEqualTo("""
                 Warning: the store is unreachable, so this is the gateway's last known state.
@@ -54,11 +59,15 @@ class DisplayTest {
                 eu       50%       2/4       a, b
 
                 Cluster db: 2 of 3 nodes healthy, primary db-1, STEADY, epoch 4
-                NODE   ROLE      HEALTH      STATE      TRAFFIC   REGION   ZONE   ADDRESS   LAG
-                db-1   PRIMARY   HEALTHY     ENABLED    yes       eu       a      h1:5432   -
-                db-2   STANDBY   DEGRADED    ENABLED    yes       eu       b      h2:5432   50 MiB, not streaming
-                db-3   STANDBY   UNHEALTHY   DRAINING   no        eu       b      h3:5432   unknown
+                Availability: 99.899% in 30 days, objective 99.9%, -1% of the error budget left, unobserved 61s
+                NODE   ROLE      HEALTH      STATE      TRAFFIC   REGION   ZONE   ADDRESS   LAG                     AGENT
+                db-1   PRIMARY   HEALTHY     ENABLED    yes       eu       a      h1:5432   -                       unknown
+                db-2   STANDBY   DEGRADED    ENABLED    yes       eu       b      h2:5432   50 MiB, not streaming   reachable
+                db-3   STANDBY   UNHEALTHY   DRAINING   no        eu       b      h3:5432   unknown                 UNREACHABLE
+                Warning: db-3 has an unreachable agent
+                  Resume it.
                 Warning: automatic failover was paused by ann: Upgrade
+                  Run `holdfast resume db` when the reason no longer applies.
                 Warning: durability is at risk: fsync is off
 
                 Cluster web: 0 of 0 nodes healthy
@@ -88,7 +97,7 @@ class DisplayTest {
 
         Result result = cli.run("status db").assertExit(ExitCode.OK);
 
-        assertThat(result.out()).contains("h2:5432   unknown\n").doesNotContain("Cluster web", "No alerts");
+        assertThat(result.out()).contains("h2:5432   unknown   unknown\n").doesNotContain("Cluster web", "No alerts");
         assertThat(result.out()).contains("alerts are unknown and the health of nodes may be outdated");
         assertThat(result.err()).contains("warning: cannot show replication: Down", "warning: cannot show alerts");
         cli.run("status other").assertExit(ExitCode.NOT_FOUND);

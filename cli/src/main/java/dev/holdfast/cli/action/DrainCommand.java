@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Drains a node. */
 @Command(name = "drain", description = "Stop new requests to a node, and let its in-flight requests finish.")
-public final class DrainCommand extends StartCommand {
+public sealed class DrainCommand extends StartCommand permits MaintenanceCommand {
 
     @Parameters(paramLabel = "NODE", description = "ID of the node.")
     private String node = "";
@@ -37,7 +37,7 @@ public final class DrainCommand extends StartCommand {
 
     @Override
     ApiPath path() {
-        return ResourceKind.NODE.path(node, "drain").withFlag("force", force);
+        return ResourceKind.NODE.path(node, operation()).withFlag("force", force);
     }
 
     @Override
@@ -50,5 +50,10 @@ public final class DrainCommand extends StartCommand {
     @Override
     String subject() {
         return "draining node " + node;
+    }
+
+    /** Returns the last segment of the path that starts the operation. */
+    String operation() {
+        return "drain";
     }
 }

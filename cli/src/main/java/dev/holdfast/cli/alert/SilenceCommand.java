@@ -8,6 +8,7 @@ import dev.holdfast.cli.session.ChangeCommand;
 import dev.holdfast.cli.session.Converters;
 import dev.holdfast.cli.session.Session;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +40,12 @@ public final class SilenceCommand extends ChangeCommand {
     @Option(names = "--for", required = true, paramLabel = "DURATION", description = "How long the silence lasts.")
     private Duration duration = Duration.ZERO;
 
+    @Option(names = "--at", paramLabel = "TIME", description = "Start at this time (RFC 3339). Default: now.")
+    private @Nullable Instant start;
+
+    @Option(names = "--every", paramLabel = "DURATION", description = "Repeat at this interval, such as 7d.")
+    private @Nullable Duration interval;
+
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Reason, shown to other operators.")
     private String reason = "";
 
@@ -64,11 +71,19 @@ public final class SilenceCommand extends ChangeCommand {
             body.setAll(
                     session.api().get(ResourceKind.ALERT.path(alert)).asObject().retain("rule", "labels"));
         }
-        return body.put("duration", Converters.formatDuration(duration)).put("reason", reason);
+        return body.put("duration", Converters.formatDuration(duration))
+                .put("startsAt", start == null ? null : start.toString())
+                .put("repeatEvery", Converters.formatDuration(interval))
+                .put("reason", reason);
     }
 
     @Override
     protected String report(JsonNode response) {
-        return "silence/" + Json.text(response, "id") + " created; it ends at " + Json.text(response, "endsAt");
+        return "silence/" + Json.text(response, "id") + " created; it ends at " + Json.text(response, "endsAt")
+                + (response.hasNonNull("repeatEvery")
+                        ? ", and repeats every "
+                                + Converters.formatDuration(
+                                        Converters.parseDuration(Json.text(response, "repeatEvery")))
+                        : "");
     }
 }

@@ -48,12 +48,21 @@ public final class ApiClient {
             "\n  The change may have been applied. Check `holdfast events` before you repeat it.";
 
     private final ControlEndpoint endpoint;
+    private final Supplier<String> token;
     private final Optional<SSLSocketFactory> sockets;
     private final Supplier<String> newIdempotencyKey;
 
-    /** @param sockets verifies an HTTPS server; empty for the JDK's certificate authorities */
-    public ApiClient(ControlEndpoint endpoint, Optional<SSLSocketFactory> sockets, Supplier<String> newIdempotencyKey) {
+    /**
+     * @param token returns the token for the next request, which a login renews
+     * @param sockets verifies an HTTPS server; empty for the JDK's certificate authorities
+     */
+    public ApiClient(
+            ControlEndpoint endpoint,
+            Supplier<String> token,
+            Optional<SSLSocketFactory> sockets,
+            Supplier<String> newIdempotencyKey) {
         this.endpoint = endpoint;
+        this.token = token;
         this.sockets = sockets;
         this.newIdempotencyKey = newIdempotencyKey;
     }
@@ -162,7 +171,7 @@ public final class ApiClient {
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
         connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
         connection.setInstanceFollowRedirects(false); // The token is only for this server.
-        connection.setRequestProperty("Authorization", "Bearer " + endpoint.token());
+        connection.setRequestProperty("Authorization", "Bearer " + token.get());
         connection.setRequestProperty("Accept", mediaType + ", application/problem+json");
         return connection;
     }

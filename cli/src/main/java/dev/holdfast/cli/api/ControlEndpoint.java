@@ -17,14 +17,23 @@ public record ControlEndpoint(String server, String token) {
 
     /** @throws CommandException if the URL or the token is malformed */
     public ControlEndpoint {
+        server = normalizeServer(server);
+        if (!TOKEN.matcher(token).matches()) {
+            throw CommandException.usage("the token must be one word of ASCII characters, without \"Bearer\"");
+        }
+    }
+
+    /**
+     * Returns the URL without a trailing slash.
+     *
+     * @throws CommandException if it is malformed
+     */
+    public static String normalizeServer(String server) {
         if (!SERVER.matcher(server).matches()) {
             throw CommandException.usage("the server must be an http or https URL without credentials, a query or a"
                     + " fragment, such as http://127.0.0.1:9000");
         }
-        if (!TOKEN.matcher(token).matches()) {
-            throw CommandException.usage("the token must be one word of ASCII characters, without \"Bearer\"");
-        }
-        server = server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
+        return server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
     }
 
     /** Omits the token. */

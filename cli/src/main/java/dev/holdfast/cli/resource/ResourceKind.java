@@ -51,7 +51,8 @@ public enum ResourceKind {
             Type.STATE,
             "cluster state",
             "id severity rule state startedAt ACKNOWLEDGED-BY=acknowledgement/by silencedBy summary"),
-    SILENCE("silences", Type.STATE, "", "id rule labels endsAt createdBy reason"),
+    SILENCE("silences", Type.STATE, "", "id rule labels startsAt endsAt repeatEvery createdBy reason"),
+    RECEIVER("receivers", Type.STATE, "", "id type state error"),
     ROUTING_CONTROL("routing-controls", Type.STATE, "", "id state share changedAt changedBy reason"),
     OBSERVER("observers", Type.STATE, "", "id location live isolated votes heartbeatAt"),
     BACKUP(
@@ -74,6 +75,7 @@ public enum ResourceKind {
             Type.HISTORY,
             "cluster",
             "id kind state FROM=formerPrimary TO=primary startedAt outage DATA-LOSS=dataLossSummary"),
+    INCIDENT("incidents", Type.HISTORY, "cluster", "id state startedAt outage uncertainty cause"),
     RESTORE("restores", Type.HISTORY, "cluster", "id cluster state PERCENT=progressPercent startedAt outcome"),
     DRILL("drills", Type.HISTORY, "", "id plan mode state RTO=rto/verdict RPO=rpo/verdict startedAt"),
     EVACUATION("evacuations", Type.HISTORY, "region", "id region cause phase PERCENT=moved startedAt status"),

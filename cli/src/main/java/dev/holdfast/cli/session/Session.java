@@ -4,6 +4,7 @@ import dev.holdfast.cli.api.ApiClient;
 import dev.holdfast.cli.api.CertificateAuthorities;
 import dev.holdfast.cli.api.ClientCertificate;
 import dev.holdfast.cli.api.ControlEndpoint;
+import dev.holdfast.cli.api.IdentityProvider;
 import dev.holdfast.cli.api.LocalQuickstart;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
@@ -11,8 +12,11 @@ import dev.holdfast.cli.output.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLSocketFactory;
@@ -73,6 +77,7 @@ public final class Session {
     private @Nullable Path quickstartDirectory;
 
     private final Environment environment;
+    private final Map<Path, String> tokens = new HashMap<>();
     private @Nullable ApiClient api;
 
     public Session(Environment environment) {
@@ -94,7 +99,7 @@ public final class Session {
      */
     public synchronized ApiClient api() {
         if (api == null) {
-            api = connect(selectEndpoint());
+            api = connectWithLogin().orElseGet(() -> connect(selectEndpoint()));
         }
         return api;
     }
@@ -108,15 +113,57 @@ public final class Session {
         return connect(new ControlEndpoint(url, selectEndpoint().token()));
     }
 
-    private ApiClient connect(ControlEndpoint endpoint) {
+    ApiClient connect(ControlEndpoint endpoint) {
+        return connect(endpoint, endpoint::token);
+    }
+
+    private ApiClient connect(ControlEndpoint endpoint, Supplier<String> token) {
         terminal().mask(endpoint.token());
+        return new ApiClient(
+                endpoint,
+                token,
+                sockets().filter(_ -> endpoint.server().startsWith("https:")).map(Supplier::get),
+                environment.newId());
+    }
+
+    private Optional<Supplier<SSLSocketFactory>> sockets() {
         Optional<Path> authorities = Optional.ofNullable(authoritiesFile)
                 .or(() -> environment.variable(CA_VARIABLE).map(Path::of));
         Optional<KeyManager[]> identity = readIdentity(authorities.isPresent());
-        Optional<SSLSocketFactory> sockets = authorities
-                .filter(_ -> endpoint.server().startsWith("https:"))
-                .map(file -> CertificateAuthorities.trusting(file, identity));
-        return new ApiClient(endpoint, sockets, environment.newId());
+        return authorities.map(file -> () -> CertificateAuthorities.trusting(file, identity));
+    }
+
+    IdentityProvider identityProvider() {
+        return new IdentityProvider(sockets().map(Supplier::get));
+    }
+
+    /** Returns the URL from the option or the environment, without a trailing slash. */
+    Optional<String> namedServer() {
+        return Optional.ofNullable(server)
+                .or(() -> environment.variable(SERVER_VARIABLE))
+                .map(ControlEndpoint::normalizeServer);
+    }
+
+    /** A login applies only to its own server, and only if no token or quickstart is named. */
+    private Optional<ApiClient> connectWithLogin() {
+        return StoredLogin.in(environment)
+                .filter(_ -> quickstartDirectory == null && namedToken().isEmpty())
+                .flatMap(login -> login.server()
+                        .filter(url -> namedServer().map(url::equals).orElse(true))
+                        .map(url -> {
+                            IdentityProvider provider = identityProvider();
+                            if (namedServer().isEmpty()) {
+                                terminal().note("Using the login to " + url);
+                            }
+                            return connect(
+                                    new ControlEndpoint(url, login.token(provider)), () -> login.token(provider));
+                        }));
+    }
+
+    private Optional<String> namedToken() {
+        return tokenFromOption()
+                .or(() -> environment.variable(TOKEN_VARIABLE))
+                .or(() -> environment.variable(TOKEN_FILE_VARIABLE).map(file -> readTokenOnce(Path.of(file))));
     }
 
     private Optional<KeyManager[]> readIdentity(boolean hasAuthorities) {
@@ -135,15 +182,13 @@ public final class Session {
             LocalQuickstart quickstart = requireQuickstart(quickstartDirectory);
             return new ControlEndpoint(quickstart.server(), tokenFromOption().orElseGet(quickstart::adminToken));
         }
-        Optional<String> token = tokenFromOption()
-                .or(() -> environment.variable(TOKEN_VARIABLE))
-                .or(() -> environment.variable(TOKEN_FILE_VARIABLE).map(file -> readToken(Path.of(file))));
-        Optional<String> url = Optional.ofNullable(server).or(() -> environment.variable(SERVER_VARIABLE));
+        Optional<String> token = namedToken();
+        Optional<String> url = namedServer();
         if (url.isPresent()) {
             return new ControlEndpoint(
                     url.get(),
-                    token.orElseThrow(() -> CommandException.usage(
-                            "a token is required; set " + TOKEN_VARIABLE + " or use --token-file")));
+                    token.orElseThrow(() -> CommandException.usage("a token is required; set " + TOKEN_VARIABLE
+                            + ", use --token-file or run `holdfast login`")));
         }
         LocalQuickstart quickstart = findQuickstart();
         terminal().note("Using the quickstart in " + quickstart.directory());
@@ -175,8 +220,13 @@ public final class Session {
         return running.getFirst();
     }
 
+    /** The file may be a pipe, which can be read only once. */
     private Optional<String> tokenFromOption() {
-        return Optional.ofNullable(tokenFile).map(Session::readToken);
+        return Optional.ofNullable(tokenFile).map(this::readTokenOnce);
+    }
+
+    private String readTokenOnce(Path file) {
+        return tokens.computeIfAbsent(file, Session::readToken);
     }
 
     /** The message omits the name of the file, in case the user has passed the token itself. */

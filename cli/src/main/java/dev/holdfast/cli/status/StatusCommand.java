@@ -8,15 +8,6 @@ import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.output.OutputOptions;
 import dev.holdfast.cli.session.Session;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,10 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Shows the gateway's view of the system, which is available even while the control services are down. */
 @Command(
         name = "status",
-        description = "Show the roles, health and replication lag of all nodes, and the firing alerts.")
+        description = "Show the roles, health and replication lag of all nodes, availability, and the firing alerts.")
 public final class StatusCommand implements Runnable {
-
-    private static final int CONCURRENT_REQUESTS = 8;
 
     private static final int ALERT_COUNT = 10;
 
@@ -53,58 +42,39 @@ public final class StatusCommand implements Runnable {
     @Override
     public void run() {
         ApiClient api = session.api();
-        ObjectNode status = api.get(ApiPath.of("status")).asObject();
+        ObjectNode status = load(api, clusterId);
         ArrayNode clusters = status.withArrayProperty("clusters");
-        if (clusterId != null) {
-            clusters.removeIf(cluster -> !Json.text(cluster, "id").equals(clusterId));
-            if (clusters.isEmpty()) {
-                throw new CommandException(ExitCode.NOT_FOUND, "cluster " + clusterId + " does not exist");
-            }
-        }
-        List<Detail> details = new ArrayList<>();
+        Details details = new Details();
         ApiPath alerts = ApiPath.of("alerts").with("cluster", clusterId).with("limit", ALERT_COUNT);
-        details.add(new Detail(status, "alerts", () -> api.get(alerts)));
+        details.add(status, "alerts", () -> api.get(alerts));
+        details.add(
+                status,
+                "availability",
+                () -> status.arrayNode()
+                        .addAll(api.list(ApiPath.of("availability"), Integer.MAX_VALUE))
+                        .removeIf(item ->
+                                clusterId != null && !Json.text(item, "cluster").equals(clusterId)));
         for (JsonNode cluster : clusters) {
             // Only PostgreSQL clusters have a quorum.
             if (cluster.path("primary").has("guaranteed")) {
                 ApiPath path = ApiPath.of("clusters", Json.text(cluster, "id"), "replication");
-                details.add(new Detail(cluster.asObject(), "replication", () -> api.get(path)));
+                details.add(cluster.asObject(), "replication", () -> api.get(path));
             }
         }
-        addDetails(details);
+        details.load(DETAILS_TIMEOUT)
+                .forEach((name, reason) -> session.terminal().note("warning: cannot show " + name + ": " + reason));
         output.print(session.terminal(), status, () -> StatusReport.render(status));
     }
 
-    /** A field that a control service provides. */
-    private record Detail(ObjectNode parent, String name, Callable<JsonNode> request) {}
-
-    /** Adds the details that arrive in time, and warns once for each kind of detail that does not. */
-    private void addDetails(List<Detail> details) {
-        ExecutorService executor = Executors.newFixedThreadPool(
-                CONCURRENT_REQUESTS, Thread.ofPlatform().daemon().factory());
-        Map<String, String> failures = new LinkedHashMap<>();
-        try {
-            List<Future<JsonNode>> responses = executor.invokeAll(
-                    details.stream().map(Detail::request).toList(), DETAILS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            for (int index = 0; index < details.size(); index++) {
-                Detail detail = details.get(index);
-                Future<JsonNode> response = responses.get(index);
-                switch (response.state()) {
-                    case SUCCESS -> detail.parent().set(detail.name(), response.resultNow());
-                    case FAILED ->
-                        failures.putIfAbsent(
-                                detail.name(),
-                                String.valueOf(response.exceptionNow().getMessage()));
-                    default ->
-                        failures.putIfAbsent(detail.name(), "no response in " + DETAILS_TIMEOUT.toSeconds() + "s");
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException(ExitCode.INTERNAL, "interrupted", e);
-        } finally {
-            executor.shutdownNow();
+    /** Returns the gateway's status with all clusters, or only with the given one. */
+    static ObjectNode load(ApiClient api, @Nullable String clusterId) {
+        ObjectNode status = api.get(ApiPath.of("status")).asObject();
+        if (clusterId != null
+                && status.withArrayProperty("clusters")
+                        .removeIf(cluster -> !Json.text(cluster, "id").equals(clusterId))
+                        .isEmpty()) {
+            throw new CommandException(ExitCode.NOT_FOUND, "cluster " + clusterId + " does not exist");
         }
-        failures.forEach((name, reason) -> session.terminal().note("warning: cannot show " + name + ": " + reason));
+        return status;
     }
 }

@@ -4,6 +4,10 @@ import static dev.holdfast.cli.output.Json.text;
 
 import dev.holdfast.cli.output.Column;
 import dev.holdfast.cli.output.Table;
+import dev.holdfast.cli.session.Converters;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -13,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 final class StatusReport {
 
     private static final long KIB = 1024;
+    private static final int MAX_REASONS = 5;
 
     private StatusReport() {}
 
@@ -35,9 +40,23 @@ final class StatusReport {
         sections.add(status.path("regions").isEmpty() ? "No regions are declared." : regions(status.path("regions")));
         for (JsonNode cluster : status.path("clusters")) {
             StringJoiner lines = new StringJoiner("\n").add(heading(cluster));
+            status.path("availability")
+                    .valueStream()
+                    .filter(item -> text(item, "cluster").equals(text(cluster, "id")))
+                    .forEach(item -> lines.add(availability(item)));
             if (!cluster.path("members").isEmpty()) {
                 lines.add(nodes(cluster));
             }
+            cluster.path("members")
+                    .valueStream()
+                    .filter(node -> text(node, "health").equals("UNHEALTHY") && node.hasNonNull("reason"))
+                    .limit(MAX_REASONS)
+                    .forEach(node ->
+                            lines.add("Warning: " + text(node, "id") + " is unhealthy: " + text(node, "reason")));
+            cluster.at("/replication/agents")
+                    .valueStream()
+                    .filter(agent -> agent.hasNonNull("finding"))
+                    .forEach(agent -> lines.add("Warning: " + text(agent, "finding") + "\n  " + text(agent, "remedy")));
             warnings(cluster).forEach(warning -> lines.add("Warning: " + warning));
             sections.add(lines.toString());
         }
@@ -78,12 +97,29 @@ final class StatusReport {
                 : heading;
     }
 
+    private static String availability(JsonNode item) {
+        String achieved = item.hasNonNull("availability")
+                // Rounding up could show a missed target as met.
+                ? BigDecimal.valueOf(item.path("availability").asDouble()).setScale(3, RoundingMode.FLOOR) + "%"
+                : "not measured";
+        return "Availability: " + achieved + " in " + text(item, "windowDays") + " days"
+                + (item.hasNonNull("target") ? ", objective " + text(item, "target") + "%" : "")
+                + (item.hasNonNull("errorBudgetRemaining")
+                        ? ", "
+                                + (long) Math.floor(
+                                        item.path("errorBudgetRemaining").asDouble()) + "% of the error budget left"
+                        : "")
+                + ", unobserved "
+                + Converters.formatDuration(
+                        Converters.parseDuration(text(item, "unobserved")).truncatedTo(ChronoUnit.SECONDS));
+    }
+
     private static String nodes(JsonNode cluster) {
         boolean replicated = cluster.path("primary").has("guaranteed");
         List<String> headers =
                 new ArrayList<>(List.of("NODE", "ROLE", "HEALTH", "STATE", "TRAFFIC", "REGION", "ZONE", "ADDRESS"));
         if (replicated) {
-            headers.add("LAG");
+            headers.addAll(List.of("LAG", "AGENT"));
         }
         Table table = new Table(headers);
         for (JsonNode node : cluster.path("members")) {
@@ -101,6 +137,7 @@ final class StatusReport {
                     text(node, "address")));
             if (replicated) {
                 row.add(text(node, "role").equals("PRIMARY") ? "" : lag(cluster, text(node, "id")));
+                row.add(agent(cluster, text(node, "id")));
             }
             table.add(row);
         }
@@ -125,6 +162,15 @@ final class StatusReport {
         return "unknown";
     }
 
+    private static String agent(JsonNode cluster, String node) {
+        return cluster.at("/replication/agents")
+                .valueStream()
+                .filter(agent -> text(agent, "node").equals(node))
+                .map(agent -> agent.path("reachable").asBoolean(false) ? "reachable" : "UNREACHABLE")
+                .findFirst()
+                .orElse("unknown");
+    }
+
     private static String formatBytes(long bytes) {
         long amount = bytes;
         for (String unit : List.of("B", "KiB", "MiB")) {
@@ -136,7 +182,7 @@ final class StatusReport {
         return amount + " GiB";
     }
 
-    private static List<String> warnings(JsonNode cluster) {
+    static List<String> warnings(JsonNode cluster) {
         List<String> warnings = new ArrayList<>();
         JsonNode primary = cluster.path("primary");
         if (primary.hasNonNull("blocked")) {
@@ -144,7 +190,8 @@ final class StatusReport {
                     + text(primary, "blocked/remedy"));
         }
         if (primary.hasNonNull("paused")) {
-            warnings.add("automatic failover " + describePause(primary.path("paused")));
+            warnings.add("automatic failover " + describePause(primary.path("paused")) + "\n  Run `holdfast resume "
+                    + text(cluster, "id") + "` when the reason no longer applies.");
         }
         if (primary.hasNonNull("scheduled")) {
             warnings.add(

@@ -1,0 +1,131 @@
+package dev.holdfast.cli.status;
+
+import dev.holdfast.cli.api.ApiClient;
+import dev.holdfast.cli.api.ApiPath;
+import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.exit.ExitCode;
+import dev.holdfast.cli.output.Json;
+import dev.holdfast.cli.output.OutputOptions;
+import dev.holdfast.cli.resource.ResourceKind;
+import dev.holdfast.cli.session.Session;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lists all current risks, and optionally writes a support bundle. */
+@Command(
+        name = "doctor",
+        description = "List all current risks with their causes and next steps, the worst first. Exits with 7 if one is"
+                + " critical, or something could not be checked.")
+public final class DoctorCommand implements Callable<Integer> {
+
+    /** Longer than failover-service waits for agents that do not respond. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private static final int BUNDLE_EVENTS = 5000;
+    private static final int BUNDLE_HISTORY = 200;
+
+    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "Check only this cluster and the control plane.")
+    private @Nullable String clusterId;
+
+    @Option(
+            names = "--bundle",
+            paramLabel = "FILE",
+            description = "Also write a ZIP file with the state and recent events of all clusters. Secrets are masked.")
+    private @Nullable Path bundle;
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    private final Session session;
+
+    public DoctorCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        ApiClient api = session.api();
+        ObjectNode status = StatusCommand.load(api, clusterId);
+        Details details = new Details();
+        details.add(status, "risks", () -> api.get(ApiPath.of("risks").with("cluster", clusterId)));
+        for (JsonNode cluster : status.path("clusters")) {
+            if (cluster.path("primary").has("guaranteed")) {
+                Stream.of("replication", "readiness")
+                        .forEach(name -> details.add(
+                                cluster.asObject(),
+                                name,
+                                () -> api.get(ApiPath.of("clusters", Json.text(cluster, "id"), name))));
+            }
+        }
+        List<Finding> findings = Finding.allOf(status, details.load(TIMEOUT));
+        ObjectNode document = Json.object();
+        ArrayNode items = document.putArray("items");
+        findings.forEach(finding -> items.addObject()
+                .put("severity", finding.severity().name())
+                .put("subject", finding.subject())
+                .put("summary", finding.summary())
+                .put("next", finding.next()));
+        output.print(
+                session.terminal(),
+                document,
+                () -> findings.isEmpty()
+                        ? "No risks found."
+                        : findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
+        if (bundle != null) {
+            writeBundle(api, bundle, Map.of("doctor", document, "status", status));
+        }
+        boolean healthy = findings.stream().allMatch(finding -> finding.severity() == Finding.Severity.WARNING);
+        return (healthy ? ExitCode.OK : ExitCode.FAILED).value();
+    }
+
+    /** Reads only what the scope {@code read} allows, in which the API masks all secrets. */
+    private void writeBundle(ApiClient api, Path file, Map<String, JsonNode> known) {
+        ObjectNode parts = Json.object().setAll(known);
+        Details details = new Details();
+        Stream.of("processes", "store", "observers", "region-matrix")
+                .forEach(name -> details.add(parts, name, () -> api.get(ApiPath.of(name))));
+        Map<String, Integer> lists = new TreeMap<>(Map.of("journal", BUNDLE_EVENTS, "availability", Integer.MAX_VALUE));
+        Stream.of(ResourceKind.values())
+                .filter(kind -> !Set.of(ResourceKind.BACKUP, ResourceKind.SNAPSHOT, ResourceKind.OBSERVER)
+                        .contains(kind))
+                .forEach(kind -> lists.put(
+                        kind.plural(), kind.type() == ResourceKind.Type.HISTORY ? BUNDLE_HISTORY : Integer.MAX_VALUE));
+        lists.forEach((name, limit) ->
+                details.add(parts, name, () -> parts.arrayNode().addAll(api.list(ApiPath.of(name), limit))));
+        Map<String, String> failures = details.load(TIMEOUT.multipliedBy(4));
+        failures.forEach(parts.putObject("errors")::put);
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            for (Map.Entry<String, JsonNode> part : parts.properties()) {
+                zip.putNextEntry(new ZipEntry(part.getKey() + ".json"));
+                zip.write(part.getValue().toPrettyString().getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw new CommandException(ExitCode.USAGE, "cannot write " + file + ": " + e, e);
+        }
+        session.terminal()
+                .note("Wrote " + file
+                        + (failures.isEmpty()
+                                ? ""
+                                : " without " + String.join(", ", failures.keySet()) + "; see errors.json in it"));
+    }
+}

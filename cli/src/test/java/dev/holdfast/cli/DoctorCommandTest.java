@@ -1,0 +1,56 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cli.exit.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class DoctorCommandTest {
+
+    private static final String STATUS = """
+            {'storeReachable': true, 'clusters': [{'id': 'db', 'nodes': 3, 'primary': {'phase': 'BLOCKED', 'guaranteed': {}},
+              'members': [{'id': 'db-3', 'health': 'HEALTHY'}]}]}""";
+
+    @RegisterExtension
+    final TestRun cli = new TestRun();
+
+    @Test
+    void listsTheFaultyAgentBeforeItsEffectsAndWarnings() {
+        cli.on("GET /status", STATUS)
+                .on("GET /clusters/db/readiness", "{}")
+                .on(
+                        "GET /clusters/db/replication",
+                        "{'agents': [{'node': 'db-3', 'finding': 'db-3 has an unreachable agent', 'remedy': 'Resume it.'}]}")
+                .on("GET /risks", """
+                        {'items': [{'severity': 'WARNING', 'labels': {'plan': 'p'}, 'summary': 'A drill failed.'},
+                                   {'severity': 'CRITICAL', 'labels': {'cluster': 'db'}, 'summary': 'Blocked.'}]}""");
+
+        assertThat(cli.run("doctor").assertExit(ExitCode.FAILED).out())
+                .containsSubsequence(
+                        "CRITICAL  node db-3",
+                        "passes its health checks",
+                        "Next: Resume it.",
+                        "Blocked.",
+                        "WARNING   plan p");
+    }
+
+    @Test
+    void failsIfItCannotCheckAndStillWritesABundle(@TempDir Path directory) throws IOException {
+        cli.on("GET /status", "{'clusters': []}").on("GET /risks", 503, "{'title': 'Unavailable'}");
+        Path bundle = directory.resolve("bundle.zip");
+
+        assertThat(cli.run("doctor --bundle " + bundle)
+                        .assertExit(ExitCode.FAILED)
+                        .out())
+                .contains("UNKNOWN   health-service: Cannot check risks");
+        try (ZipFile zip = new ZipFile(bundle.toFile())) {
+            assertThat(zip.stream().map(ZipEntry::getName)).contains("doctor.json", "status.json", "errors.json");
+        }
+    }
+}
