@@ -1,4 +1,4 @@
-// The samples behind the charts. Holdfast stores no time series, so they cover only the time that the console is open.
+// The samples behind the live charts. They cover only the time that the console is open.
 
 import { parseDuration } from "./format.js";
 import { query } from "./queries.js";
@@ -19,9 +19,9 @@ export function samples(key) {
 }
 
 /** Returns the latest value of a series, or null if there is none or sampling has stopped. */
-export function currentValue(history, name) {
+export function currentValue(history, name, maxAge = MAX_GAP_S) {
   const last = history.at(-1);
-  return Date.now() / 1000 - last?.time <= MAX_GAP_S ? (last.values[name] ?? null) : null;
+  return Date.now() / 1000 - last?.time <= maxAge ? (last.values[name] ?? null) : null;
 }
 
 export function recordSample(key, values) {

@@ -9,11 +9,13 @@ import { backupsPage } from "./pages/backups.js";
 import { clusterPage } from "./pages/cluster.js";
 import { clustersPage } from "./pages/clusters.js";
 import { deploymentsPage } from "./pages/deployments.js";
+import { documentPage } from "./pages/document.js";
 import { drPlanPage } from "./pages/dr-plan.js";
 import { drPlansPage } from "./pages/dr-plans.js";
 import { drillPage } from "./pages/drill.js";
 import { failoverPage } from "./pages/failover.js";
 import { failoversPage } from "./pages/failovers.js";
+import { incidentPage, incidentsPage } from "./pages/incidents.js";
 import { journalPage } from "./pages/journal.js";
 import { operationPage } from "./pages/operation.js";
 import { operationsPage } from "./pages/operations.js";
@@ -27,20 +29,29 @@ import { shell } from "./shell.js";
 import { closeStatusStream, openStatusStream } from "./status.js";
 import { initTheme } from "./theme.js";
 
-/** `page` renders #/PATH, and `detail` renders #/PATH/ID. Sections with a label appear in the navigation. */
+/**
+ * `page` renders #/PATH, and `detail` renders #/PATH/ID. Sections with a label appear in the navigation. A global one is
+ * hidden from users who may read only some clusters, and a public one needs no token.
+ */
 const SECTIONS = [
   { path: "", label: "Overview", page: overviewPage },
   { path: "clusters", label: "Clusters", page: clustersPage, detail: clusterPage },
   { path: "alerts", label: "Alerts", page: alertsPage },
+  { path: "incidents", label: "Incidents", page: incidentsPage, detail: incidentPage },
   { path: "failovers", label: "Failovers", page: failoversPage, detail: failoverPage },
   { path: "deployments", label: "Deployments", page: deploymentsPage, detail: deploymentsPage },
   { path: "backups", label: "Backups", page: backupsPage, detail: backupsPage },
-  { path: "dr-plans", label: "DR plans", page: drPlansPage, detail: drPlanPage },
+  { path: "dr-plans", label: "DR plans", page: drPlansPage, detail: drPlanPage, isGlobal: true },
   { path: "drills", parent: "dr-plans", detail: drillPage },
   { path: "operations", label: "Operations", page: operationsPage, detail: operationPage },
-  { path: "store", label: "Store", page: storePage },
-  { path: "versions", label: "Versions", page: versionsPage },
+  { path: "store", label: "Store", page: storePage, isGlobal: true },
+  { path: "versions", label: "Versions", page: versionsPage, isGlobal: true },
   { path: "journal", label: "Journal", page: journalPage },
+  ...["runbooks", "getting-started", "guides", "concepts", "reference"].map((path) => ({
+    path,
+    detail: documentPage,
+    isPublic: true,
+  })),
 ];
 
 /** Updates ages such as "5 s ago", and lets due queries run. */

@@ -1,9 +1,10 @@
 // The frame around every page: navigation, connection state, notices and the action dialog.
 
 import { actionDialog } from "./actions/dialog.js";
+import { describeCaller, hasScope } from "./caller.js";
 import { alertCount } from "./components/alerts.js";
 import { systemNotices } from "./components/notices.js";
-import { badge, heading, notice, spinner } from "./components/widgets.js";
+import { badge, heading, note, notice, spinner } from "./components/widgets.js";
 import { isSignedIn, signInPage, signOut } from "./credentials.js";
 import { html, keyed, nothing } from "./libraries.js";
 import { href } from "./router.js";
@@ -23,6 +24,7 @@ export function shell(sections, route, error) {
         </span>
         <span id="connection" class="me-auto" role="status">${connectionState()}</span>
         <div class="d-flex align-items-center gap-3">
+          ${isSignedIn() ? note(describeCaller()) : nothing}
           <a href="/swagger-ui.html">API</a>
           ${themeSelector()}
           ${
@@ -35,7 +37,7 @@ export function shell(sections, route, error) {
       ${isSignedIn() ? navigation(sections, section) : nothing}
     </header>
     <main id="main" class="container-xxl py-3" tabindex="-1">
-      ${isSignedIn() ? content(section, route, error) : signInPage()}
+      ${isSignedIn() || section?.isPublic ? content(section, route, error) : signInPage()}
     </main>
     ${actionDialog()}
   `;
@@ -66,9 +68,10 @@ function navigation(sections, current) {
       </a>
     `;
   };
+  const shown = sections.filter(({ label, isGlobal }) => label && (!isGlobal || hasScope("READ")));
   return html`
     <nav class="container-xxl" aria-label="Pages">
-      <div class="nav nav-underline row-gap-0">${sections.filter(({ label }) => label).map(link)}</div>
+      <div class="nav nav-underline row-gap-0">${shown.map(link)}</div>
     </nav>
   `;
 }
@@ -83,6 +86,9 @@ function content(section, route, error) {
       ${heading("Page not found")}
       <p><a href=${href("")}>Go to the overview</a></p>
     `;
+  }
+  if (section.isPublic) {
+    return page(route);
   }
   if (!stream.status) {
     return spinner();

@@ -39,3 +39,13 @@ export function endSilence({ id }) {
     description: "The alerts that this silence has withheld are delivered if they still fire.",
   };
 }
+
+export function testReceiver({ id }) {
+  return {
+    label: "Test",
+    subject: `receiver ${id}`,
+    path: `/receivers/${id}/test`,
+    description: "Sends a warning that fires and resolves at once.",
+    failure: ({ error }) => error,
+  };
+}

@@ -10,9 +10,11 @@
 //   body(values)     the request body; defaults to the values of the fields
 //   preview(result)  describes the response to the dry run; its second argument is the request body
 //   next(result)     the route that shows the progress
+//   failure(result)  the error that a successful response reports, if any
 //   destructive      whether data can be lost
 
 import { Problem, request } from "../api.js";
+import { hasScopeFor } from "../caller.js";
 import { html, keyed, nothing, repeat } from "../libraries.js";
 import { reloadQueries } from "../queries.js";
 import { requestRender } from "../rendering.js";
@@ -25,6 +27,10 @@ const DRY_RUN_DELAY_MS = 300;
 let current = null;
 
 export function actionButton(action) {
+  const scope = action.path.startsWith("/restores") ? "ADMIN" : "OPERATE";
+  if (!hasScopeFor(scope, /^\/clusters\/([^/]+)/.exec(action.path)?.[1])) {
+    return nothing;
+  }
   return html`
     <button
       type="button"
@@ -96,7 +102,7 @@ async function runDryRun(state, dryRun) {
 }
 
 async function submit(state) {
-  const { method, headers, next } = state.action;
+  const { method, headers, next, failure } = state.action;
   // A retry after an unknown outcome repeats the key and the body, so that the request takes effect only once.
   const values = JSON.stringify(state.values);
   if (state.attempt?.values !== values) {
@@ -110,7 +116,9 @@ async function submit(state) {
   requestRender();
   try {
     const result = await request(method, requestTarget(state, false), state.attempt);
-    if (state === current) {
+    if (failure?.(result)) {
+      Object.assign(state, { attempt: null, error: failure(result) });
+    } else if (state === current) {
       closeDialog();
       if (next) {
         location.hash = next(result);

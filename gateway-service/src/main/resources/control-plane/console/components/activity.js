@@ -3,6 +3,7 @@
 import { deploymentActions } from "../actions/deployments.js";
 import { actionButtons } from "../actions/dialog.js";
 import { evacuationActions } from "../actions/regions.js";
+import { hasScope } from "../caller.js";
 import { formatDuration, label } from "../format.js";
 import { html, nothing } from "../libraries.js";
 import { query } from "../queries.js";
@@ -75,7 +76,7 @@ function eventEntry(event) {
   `;
 }
 
-export const evacuationsQuery = () => query("/evacuations?limit=100", PROGRESS);
+export const evacuationsQuery = () => (hasScope("READ") ? query("/evacuations?limit=100", PROGRESS) : {});
 
 export const isActiveEvacuation = (evacuation) => evacuation.phase !== "ENDED";
 

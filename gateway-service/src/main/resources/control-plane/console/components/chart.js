@@ -97,11 +97,12 @@ customElements.define("time-chart", TimeChart);
  * Renders a line chart, with the latest values as text.
  *
  * @param chart `samples` from history.js, the names of the `series` to draw, a `format` function for values, and the
- *     `minimumRange` and optionally the allowed tick `increments` of the value axis
+ *     `minimumRange` and optionally the allowed tick `increments` of the value axis. `maxAge` is the seconds for
+ *     which the last sample is current
  */
 export function lineChart(title, chart) {
   const latest = (name, index) => {
-    const value = currentValue(chart.samples, name);
+    const value = currentValue(chart.samples, name, chart.maxAge);
     const key = html`
       <span class="swatch" .style=${`background: var(--series-${index % COLORS})`}></span>
       ${name}

@@ -12,7 +12,7 @@ export function failoverTitle({ kind, formerPrimary, primary }) {
 
 export function failoverTable(reports) {
   const columns = {
-    Incident: (report) => link("failovers", report.id, failoverTitle(report)),
+    Failover: (report) => link("failovers", report.id, failoverTitle(report)),
     Cluster: (report) => link("clusters", report.cluster),
     State: (report) => stateBadge(report.state),
     Started: (report) => ago(report.startedAt),

@@ -20,8 +20,8 @@ export function nodeStateBadge(state, text = state) {
   );
 }
 
-/** @param standbys the replication state of a PostgreSQL cluster's standbys; undefined for other clusters */
-export function nodesCard(cluster, parameters, standbys) {
+/** @param replication the `standbys` and `agents` of a PostgreSQL cluster; undefined for other clusters */
+export function nodesCard(cluster, parameters, replication) {
   const groups = groupByState(cluster.members);
   const search = (parameters.search ?? "").trim().toLowerCase();
   const nodes = (cluster.nodes > SHORT_LIST ? groups.flatMap((group) => group.nodes) : cluster.members)
@@ -31,7 +31,10 @@ export function nodesCard(cluster, parameters, standbys) {
     Node: (node) => node.id,
     State: (node) => html`${nodeStateBadge(nodeState(node))}${note(explainNodeState(node))}`,
     Role: (node) => (node.role === "PRIMARY" ? badge("Primary", "primary") : label(node.role)),
-    ...(standbys && { Lag: (node) => lag(node, standbys) }),
+    ...(replication && {
+      Lag: (node) => lag(node, replication.standbys),
+      Agent: (node) => agentState(replication.agents.find((agent) => agent.node === node.id)),
+    }),
     "Verdict changed": (node) => (node.since ? ago(node.since) : "No verdict yet"),
     Location: (node) => html`
       ${node.region}/${node.zone}${note(node.address + (node.weight === 1 ? "" : `, weight ${node.weight}`))}
@@ -62,4 +65,12 @@ function lag(node, standbys) {
   const standby = standbys.find((candidate) => candidate.node === node.id);
   const bytes = standby?.lagBytes === undefined ? "Unknown" : formatBytes(standby.lagBytes);
   return html`${bytes}${note(standby && (standby.streaming ? "Streaming" : "Not streaming"))}`;
+}
+
+function agentState(agent) {
+  if (!agent) {
+    return "Unknown";
+  }
+  const state = agent.reachable ? "Reachable" : badge("Unreachable", "danger");
+  return html`${state}${note(agent.finding && `${agent.finding}. ${agent.remedy}`)}`;
 }

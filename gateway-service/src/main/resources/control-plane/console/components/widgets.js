@@ -36,7 +36,18 @@ const TONES = {
     "POSSIBLE",
     "LOST",
   ],
-  danger: ["BLOCKED", "NOT_READY", "FAILED", "HALTED", "MISSED", "CONSISTENCY_CHECK_FAILED", "DIFFERENT", "CRITICAL"],
+  danger: [
+    "BLOCKED",
+    "NOT_READY",
+    "FAILED",
+    "FAILING",
+    "HALTED",
+    "MISSED",
+    "CONSISTENCY_CHECK_FAILED",
+    "DIFFERENT",
+    "CRITICAL",
+    "ONGOING",
+  ],
 };
 
 export function toneOf(state) {

@@ -1,5 +1,6 @@
-import { alertActions, endSilence } from "../actions/alerts.js";
+import { alertActions, endSilence, testReceiver } from "../actions/alerts.js";
 import { actionButton, actionButtons } from "../actions/dialog.js";
+import { hasScope } from "../caller.js";
 import { describeMatch } from "../components/alerts.js";
 import {
   ago,
@@ -14,7 +15,7 @@ import {
   stateBadge,
   table,
 } from "../components/widgets.js";
-import { formatTime, label } from "../format.js";
+import { formatDuration, formatTime, label } from "../format.js";
 import { html, nothing } from "../libraries.js";
 import { query } from "../queries.js";
 import { queryString } from "../router.js";
@@ -45,6 +46,7 @@ export function alertsPage({ parameters }) {
     ${heading("Alerts")}
     ${card(resolved ? "Resolved alerts" : "Firing alerts", list, filters)}
     ${card("Silences", loaded(query("/silences"), silenceTable))}
+    ${hasScope("READ") ? card("Receivers", loaded(query("/receivers"), receiverTable)) : nothing}
   `;
 }
 
@@ -61,15 +63,15 @@ function alertTable(alerts, resolved) {
   return table("Alerts", alerts, columns, { whenEmpty: "No alert matches." });
 }
 
-function summary({ summary: text, labels, runbookUrl, acknowledgement }) {
+function summary({ summary: text, labels, runbookUrl, nextCommand, acknowledgement }) {
   const resource = ([name, value]) =>
     html`${name} ${LABEL_SECTIONS[name] ? link(LABEL_SECTIONS[name], value) : value} · `;
   // This gateway serves the runbooks, even if the external URL in the alert is not configured.
-  const runbook = `/runbooks/${runbookUrl.split("/").at(-1)}`;
+  const runbook = link("runbooks", runbookUrl.split("/").at(-1).replace(".md", ""), "Runbook");
   const { by, at, comment } = acknowledgement ?? {};
   return html`
     ${text}
-    ${note(html`${Object.entries(labels).map(resource)}<a href=${runbook} target="_blank">Runbook</a>`)}
+    ${note(html`${Object.entries(labels).map(resource)}${runbook} · <code>${nextCommand}</code>`)}
     ${note(acknowledgement && html`Acknowledged by ${by} ${ago(at)}${comment && `: ${comment}`}`)}
   `;
 }
@@ -78,8 +80,20 @@ function silenceTable({ items }) {
   const columns = {
     Matches: describeMatch,
     Reason: (silence) => html`${silence.reason}${note(`by ${silence.createdBy}`)}`,
+    Starts: ({ startsAt, repeatEvery }) =>
+      html`${formatTime(startsAt)}${note(repeatEvery && `every ${formatDuration(repeatEvery)}`)}`,
     Ends: (silence) => formatTime(silence.endsAt),
     Actions: (silence) => actionButton(endSilence(silence)),
   };
   return table("Silences", items, columns, { whenEmpty: "No silence is active." });
+}
+
+function receiverTable({ items }) {
+  const columns = {
+    Receiver: ({ id }) => id,
+    Type: ({ type }) => label(type),
+    "Last delivery": ({ state, error }) => html`${stateBadge(state)}${note(error)}`,
+    Actions: (receiver) => actionButton(testReceiver(receiver)),
+  };
+  return table("Receivers", items, columns, { whenEmpty: "No receiver is configured, so nobody is notified of alerts." });
 }

@@ -1,5 +1,6 @@
 import { actionButtons } from "../actions/dialog.js";
 import { primaryActions } from "../actions/failovers.js";
+import { clusterAvailabilityCard } from "../components/availability.js";
 import { lineChart } from "../components/chart.js";
 import { failoverTable, phaseBar } from "../components/failovers.js";
 import { nodesCard } from "../components/node-table.js";
@@ -45,7 +46,8 @@ export function clusterPage({ id, status, parameters }) {
     ${spares && spareNotices(spares)}
     ${primary && card("Primary", primarySummary(cluster), actionButtons(primaryActions(cluster)))}
     ${isPostgres ? nothing : card("Traffic", trafficCharts(id))}
-    ${nodesCard(cluster, parameters, isPostgres ? standbys(cluster) : undefined)}
+    ${nodesCard(cluster, parameters, isPostgres ? replication(cluster) : undefined)}
+    ${clusterAvailabilityCard(id)}
     ${isPostgres ? nothing : routesCard(id)}
     ${isPostgres && primary.phase === "STEADY" ? failureDomains(cluster) : nothing}
     ${isPostgres ? card("Replication and connections", databaseCharts(cluster)) : nothing}
@@ -108,7 +110,7 @@ function failureDomains({ id, primary }) {
   return card("Failure domains", table("Failure domains", data.failureDomains, columns, { key: name }));
 }
 
-function standbys({ id, primary }) {
+function replication({ id, primary }) {
   const onData = (view) =>
     recordSample(`lag/${id}`, Object.fromEntries(view.standbys.map(({ node, lagBytes }) => [node, lagBytes])));
   const { data, error } = query(`/clusters/${id}/replication`, {
@@ -116,7 +118,7 @@ function standbys({ id, primary }) {
     version: primary.epoch,
     onData,
   });
-  return error || !data ? [] : data.standbys;
+  return error || !data ? { standbys: [], agents: [] } : data;
 }
 
 function trafficCharts(id) {

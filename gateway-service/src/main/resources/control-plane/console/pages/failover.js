@@ -30,6 +30,10 @@ function incident(report) {
   const summary = facts({
     Cluster: link("clusters", report.cluster),
     "Write outage": report.outage && formatDuration(report.outage),
+    Uncertainty: report.outageUncertainty && `± ${formatDuration(report.outageUncertainty)}`,
+    Preparation: report.preparation && formatDuration(report.preparation),
+    Incident: report.incident && link("incidents", report.incident),
+    Outcome: report.outcome,
     "Data loss": report.dataLossSummary,
     Started: formatTime(report.startedAt),
     "Started by": report.startedBy,

@@ -14,6 +14,6 @@ export function failoversPage({ status, parameters }) {
   );
   return html`
     ${heading("Failovers")}
-    ${card("Incidents", reports, filterSelect("Cluster", "cluster", parameters, [["", "All clusters"], ...clusters]))}
+    ${card("History", reports, filterSelect("Cluster", "cluster", parameters, [["", "All clusters"], ...clusters]))}
   `;
 }

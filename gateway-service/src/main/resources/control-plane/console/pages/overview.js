@@ -1,7 +1,10 @@
 import { actionButton } from "../actions/dialog.js";
 import { evacuate } from "../actions/regions.js";
+import { hasScope } from "../caller.js";
 import { evacuationsQuery, inProgressCard, isActiveEvacuation, recentActivityCard } from "../components/activity.js";
 import { firingAlertsCard } from "../components/alerts.js";
+import { availabilityCard } from "../components/availability.js";
+import { regionMatrixCard } from "../components/region-matrix.js";
 import { topologyDiagram } from "../components/topology.js";
 import { badge, card, empty, facts, heading, note, table } from "../components/widgets.js";
 import { formatNumber } from "../format.js";
@@ -15,8 +18,10 @@ export function overviewPage({ status }) {
     <section class="card card-body mb-3 summary" aria-label="Summary">${summary(status)}</section>
     <div class="row gx-3">
       <div class="col-lg-8">
+        ${availabilityCard()}
         ${card("Topology", status.regions.length > 0 ? topologyDiagram(status) : undeclared)}
         ${card("Regions", regionTable(status.regions))}
+        ${status.regions.length > 1 && hasScope("READ") ? regionMatrixCard(status.regions) : nothing}
       </div>
       <div class="col-lg-4">${firingAlertsCard()}${inProgressCard()}${recentActivityCard()}</div>
     </div>
@@ -46,7 +51,7 @@ function regionTable(regions) {
     Routing: routing,
     Zones: (region) => region.zones.join(", "),
     "Receiving traffic": (region) => `${formatNumber(region.takingTraffic)} of ${formatNumber(region.nodes)}`,
-    ...(regions.length > 1 && {
+    ...(regions.length > 1 && hasScope("OPERATE") && {
       Actions: (region) => (region.off || evacuating ? nothing : actionButton(evacuate(region))),
     }),
   });

@@ -29,6 +29,9 @@ class ConsolePagesIT {
             Map.entry("clusters/orders", "Every acknowledged write is also on at least 1 of pg-2, pg-3."),
             Map.entry("clusters/shop", "StripPrefix {\"parts\":\"1\"}"),
             Map.entry("alerts", "Every rule for node pg-3"),
+            Map.entry("incidents", "600 ms ± 50 ms"),
+            Map.entry("incidents/orders-20260101-100000", "No commit was acknowledged"),
+            Map.entry("runbooks/failover-blocked", "may lose acknowledged writes"),
             Map.entry("failovers", "no acknowledged write"),
             Map.entry("failovers/orders-failover-3", "Detect 1.5 s"),
             Map.entry("deployments", "25% of the traffic, 1 new instance ready"),
@@ -160,7 +163,7 @@ class ConsolePagesIT {
 
         assertThat(tab.named(AriaRole.FIGURE, "Errors")).containsText("5%");
         assertThat(tab.named(AriaRole.FIGURE, "Mean latency")).containsText("40 ms");
-        assertThat(page.locator("time-chart canvas")).hasCount(3);
+        assertThat(tab.card("Traffic").locator("time-chart canvas")).hasCount(3);
     }
 
     @Test
@@ -231,6 +234,9 @@ class ConsolePagesIT {
                 {"items": [{"id": "web-1", "cluster": "web", "state": "COMPLETED", "kind": "SPARE_ACTIVATION", "revisions": [],
                   "formerPrimary": "web-1", "primary": "web-4", "startedAt": "2026-01-01T10:00:00Z", "endedAt": "2026-01-01T10:00:09Z"}]}""");
         control.respond("/clusters/web", 200, "{\"spec\": {\"routes\": []}}");
+        control.respond("/clusters/web/availability", 200, """
+    {"cluster": "web", "indicator": "REQUESTS", "windowDays": 30, "to": "2026-01-01T10:00:00Z",
+     "unobserved": "0s", "minutes": [], "days": []}""");
         control.publishStatus(FakeStatus.of("", FakeStatus.application("web", 5, """
                 "panic": true, "lostDependency": "orders",
                 "spares": {"epoch": 2, "shortfall": 1,
@@ -319,6 +325,7 @@ class ConsolePagesIT {
         assertThat(tab.main()).containsText("1 to 50 of 101");
         assertSmallDocument();
 
+        control.respond("/incidents", 200, "{\"items\": []}");
         tab.link("c0").click();
         assertThat(page.getByRole(AriaRole.ROWHEADER).first()).hasText("c0-4000");
         tab.button("Next").click();

@@ -38,8 +38,8 @@ final class FakeControlPort implements AutoCloseable {
     private static final String API = "/api/v1";
     private static final WebJarVersionLocator WEBJARS = new WebJarVersionLocator();
 
-    private final Path files = Path.of(System.getProperty("holdfast.home", ".."))
-            .resolve("gateway-service/src/main/resources/control-plane");
+    private final Path home = Path.of(System.getProperty("holdfast.home", ".."));
+    private final Path files = home.resolve("gateway-service/src/main/resources/control-plane");
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<OutputStream> listeners = new ArrayList<>();
     private final Map<String, StubResponse> responses = new ConcurrentHashMap<>();
@@ -158,8 +158,9 @@ final class FakeControlPort implements AutoCloseable {
         String name = path.equals("/") ? "index.html" : path.substring(1);
         exchange.getResponseHeaders().set("Content-Security-Policy", CONTENT_SECURITY_POLICY);
         String type = CONTENT_TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain");
-        try (InputStream content =
-                name.startsWith("webjars/") ? webJar(name) : Files.newInputStream(files.resolve(name))) {
+        try (InputStream content = name.startsWith("webjars/")
+                ? webJar(name)
+                : Files.newInputStream((name.endsWith(".md") ? home.resolve("docs") : files).resolve(name))) {
             send(exchange, 200, type + ";charset=utf-8", content.readAllBytes());
         }
     }
