@@ -40,6 +40,8 @@ class QuickstartMonitoringIT {
     /** Metrics that need a fault or a feature that this test lacks. They are looked up in the generated reference. */
     private static final Set<String> NOT_IN_QUICKSTART = Set.of(
             "holdfast_alerts_deliveries_total",
+            "holdfast_availability_budget_remaining_ratio",
+            "holdfast_availability_ratio",
             "holdfast_drill_last_passed",
             "holdfast_drill_last_rpo_seconds",
             "holdfast_drill_last_rto_seconds",

@@ -110,7 +110,10 @@ class StalledPrimaryIT {
         assertThat(result.lost()).isEmpty();
         assertThat(result.splitBrain()).isEmpty();
         // Clients also need time to reconnect, which Holdfast cannot observe.
-        assertThat(reported).isGreaterThan(result.longestWriteOutage().minusMillis(250));
+        Duration uncertainty =
+                parse(database.latestReport().path("outageUncertainty").asString());
+        assertThat(reported.plus(uncertainty))
+                .isGreaterThan(result.longestWriteOutage().minusMillis(250));
         return result.longestWriteOutage();
     }
 

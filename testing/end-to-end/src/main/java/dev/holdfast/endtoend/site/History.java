@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The writes that one system acknowledged, and the checks on them. A write that failed or timed out may or may not have
@@ -92,11 +93,29 @@ public record History(List<Write> writes) {
     }
 
     private LongStream gaps(long from, long to) {
+        return intervals(from, to).mapToLong(Gap::nanos);
+    }
+
+    /** A time without an acknowledgment. */
+    public record Gap(long from, long to) {
+        public long nanos() {
+            return to - from;
+        }
+    }
+
+    /** Returns the gaps of one second or more. */
+    public List<Gap> outages(long from, long to) {
+        return intervals(from, to)
+                .filter(gap -> gap.nanos() >= MIN_OUTAGE.toNanos())
+                .toList();
+    }
+
+    private Stream<Gap> intervals(long from, long to) {
         long[] times = LongStream.concat(
                         LongStream.of(from, to), writes.stream().mapToLong(Write::acknowledgedAt))
                 .filter(time -> time >= from && time <= to)
                 .sorted()
                 .toArray();
-        return IntStream.range(1, times.length).mapToLong(index -> times[index] - times[index - 1]);
+        return IntStream.range(1, times.length).mapToObj(index -> new Gap(times[index - 1], times[index]));
     }
 }

@@ -132,7 +132,7 @@ public final class ThreeSites implements AutoCloseable {
         return sites.get(number - 1);
     }
 
-    ControlApi control(Site site) throws IOException {
+    public ControlApi control(Site site) throws IOException {
         return new ControlApi(site.url(SiteConfiguration.CONTROL_PORT), secrets.get(Secrets.ADMIN));
     }
 

@@ -76,8 +76,7 @@ class MetricsReferenceTest {
         Stream<String> tags =
                 chain.stream().filter(call -> method(call).matches("tags?")).flatMap(call -> tagKeys(source, call));
         Stream<String> rowTags = source.all(MethodInvocationTree.class)
-                .filter(call -> builder.startsWith("MultiGauge")
-                        && call.getMethodSelect().toString().endsWith("Row.of"))
+                .filter(call -> builder.startsWith("MultiGauge") && isRow(call))
                 .flatMap(row -> tagKeys(source, row.getArguments().getFirst()));
         String prometheusName = name.replaceAll("\\W", "_")
                 + (unit.isEmpty() || name.endsWith("." + unit) ? "" : "_" + unit)
@@ -91,6 +90,12 @@ class MetricsReferenceTest {
                 unit,
                 code(Stream.concat(tags, rowTags).distinct().toList()),
                 description);
+    }
+
+    /** Returns whether the call creates a row, or puts one into the map for {@code Gauges}. */
+    private static boolean isRow(MethodInvocationTree call) {
+        return call.getMethodSelect().toString().endsWith("Row.of")
+                || (method(call).equals("put") && call.getArguments().toString().startsWith("Tags.of"));
     }
 
     /** Returns the keys of {@code tag(..)}, {@code tags(..)}, {@code Tags.of(..).and(..)} or a variable. */

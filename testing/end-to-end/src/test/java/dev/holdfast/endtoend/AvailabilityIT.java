@@ -1,0 +1,189 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Compares the outages that Holdfast reports with those that clients measure. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AvailabilityIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int ROLE_CHANGES = Integer.getInteger("holdfast.availability.rounds", 20);
+
+    @AutoClose
+    private RunningQuickstart quickstart;
+
+    private ControlApi control;
+    private DatabaseControl database;
+
+    /** An outage as clients measured it, and the incidents that Holdfast recorded meanwhile. */
+    private record Outage(Duration measured, List<JsonNode> incidents) {
+
+        Duration reported() {
+            return incidents.stream()
+                    .map(incident -> durationOf(incident, "outage"))
+                    .max(Comparator.naturalOrder())
+                    .orElse(Duration.ZERO);
+        }
+    }
+
+    @BeforeAll
+    void start(@TempDir(factory = InMemoryTempDirFactory.class) Path directory) throws Exception {
+        quickstart = RunningQuickstart.startDefault(directory, RunningQuickstart.freePorts(), "--no-caches");
+        control = quickstart.control();
+        database = quickstart.databaseControl();
+        database.awaitHealthy(TIMEOUT);
+        assertThat(incidents("db")).as("incidents of a new cluster").isEmpty();
+    }
+
+    @Test
+    void reportsTheWriteOutageOfFailoversAndSwitchovers() throws Throwable {
+        List<Long> errors = new ArrayList<>();
+        for (int round = 0; round < ROLE_CHANGES; round++) {
+            String primary = database.primaryNode();
+            int kind = round % 4;
+            Outage outage = measureWrites(
+                    List.of("switchover", "crash", "switchover", "postmaster").get(kind), () -> {
+                        switch (kind) {
+                            case 1 -> quickstart.databaseNode(primary).crash();
+                            case 3 -> quickstart.databaseNode(primary).killPostmaster();
+                            default -> database.switchover();
+                        }
+                        database.awaitPrimaryReplaced(primary, TIMEOUT);
+                    });
+            JsonNode report = database.latestReport();
+            assertThat(outage.incidents())
+                    .anyMatch(incident -> incident.path("id").equals(report.path("incident")));
+            errors.add(
+                    durationOf(report, "outage").minus(outage.measured()).abs().toMillis());
+        }
+        Collections.sort(errors);
+        System.out.println("errors of the reported outage in ms: " + errors);
+        assertThat(errors.get(errors.size() / 2)).as("median error in ms").isLessThanOrEqualTo(200);
+    }
+
+    @Test
+    void recordsAnOutageWithoutAFailoverAndAlertsOnTheBurnRate() throws Throwable {
+        control.patch(
+                DatabaseControl.CLUSTER, "{\"availability\": {\"target\": 99.99}, \"labels\": {\"team\": \"shop\"}}");
+        String primary = database.primaryNode();
+        List<DatabaseNode> standbys = Stream.of("db-1", "db-2", "db-3")
+                .filter(node -> !node.equals(primary))
+                .map(quickstart::databaseNode)
+                .toList();
+
+        Outage outage = measureWrites("frozen standbys", () -> {
+            for (DatabaseNode standby : standbys) {
+                standby.freeze();
+            }
+            TimeUnit.SECONDS.sleep(12);
+            for (DatabaseNode standby : standbys) {
+                standby.thaw();
+            }
+        });
+
+        assertThat(outage.incidents()).hasSize(1);
+        assertThat(outage.reported())
+                .isCloseTo(outage.measured(), outage.measured().dividedBy(10));
+        assertThat(new HoldfastCommand(quickstart)
+                        .run("postmortem "
+                                + outage.incidents().getFirst().path("id").asString()))
+                .contains("Commits waited for a synchronous standby", "| Failovers | None |", "check failed");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(control.get("/api/v1/alerts?rule=ERROR_BUDGET_FAST_BURN")
+                                .at("/items/0/clusterLabels/team")
+                                .asString(""))
+                        .isEqualTo("shop"));
+        assertThat(new HoldfastCommand(quickstart).run("status db"))
+                .containsPattern("Availability: \\d+\\.\\d{3}% in 30 days, objective 99.99%, -\\d+% of");
+    }
+
+    @Test
+    void countsTheRequestsThatClientsSawFail() throws Exception {
+        long badBefore =
+                control.get("/api/v1/clusters/sample/availability").path("bad").asLong();
+        LoadReport report;
+        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart.gateway(), 50)) {
+            load.runFor(Duration.ofSeconds(5));
+            quickstart.stopProcess("node-1");
+            quickstart.stopProcess("node-2");
+            load.runFor(Duration.ofSeconds(10));
+            quickstart.startProcess("node-1");
+            quickstart.startProcess("node-2");
+            await().atMost(TIMEOUT).until(() -> control.isInRotation("node-1") && control.isInRotation("node-2"));
+            report = load.runFor(Duration.ofSeconds(3)).stop();
+        }
+
+        List<OpenLoopLoad.Outcome> errors = report.errors();
+        Duration measured = Duration.ofMillis(errors.size() * 1000L / 50);
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(control.get("/api/v1/clusters/sample/availability")
+                                    .path("bad")
+                                    .asLong()
+                            - badBefore)
+                    .isEqualTo(errors.size());
+            assertThat(incidents("sample")).singleElement().matches(incident -> incident.has("endedAt"));
+        });
+        assertThat(incidents("sample").getFirst().path("cause").asString()).contains("connection refused");
+        System.out.println("HTTP: measured " + measured.toMillis() + " ms, reported " + incidents("sample"));
+        assertThat(new Outage(measured, incidents("sample")).reported()).isCloseTo(measured, measured.dividedBy(10));
+    }
+
+    private Outage measureWrites(String name, Executable fault) throws Throwable {
+        database.awaitHealthy(TIMEOUT);
+        database.acknowledgeFailovers();
+        Instant start;
+        WriteTraffic.Result result;
+        try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
+            traffic.start();
+            TimeUnit.SECONDS.sleep(1);
+            start = Instant.now().minusMillis(500);
+            fault.execute();
+            database.awaitHealthy(TIMEOUT);
+            int rows = traffic.acknowledgedRows();
+            await().atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() > rows + 50);
+            result = traffic.finish();
+        }
+        await().atMost(TIMEOUT).until(() -> incidents("db").stream().allMatch(incident -> incident.has("endedAt")));
+        List<JsonNode> incidents = incidents("db").stream()
+                .filter(incident ->
+                        Instant.parse(incident.path("startedAt").asString()).isAfter(start))
+                .toList();
+        System.out.println(
+                name + ": measured " + result.longestWriteOutage().toMillis() + " ms, reported " + incidents);
+        return new Outage(result.longestWriteOutage(), incidents);
+    }
+
+    private List<JsonNode> incidents(String cluster) throws IOException, InterruptedException {
+        return control.get("/api/v1/incidents?cluster=" + cluster)
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private static Duration durationOf(JsonNode resource, String field) {
+        String text = resource.path(field).asString();
+        return Duration.ofMillis(Long.parseLong(text.replaceAll("\\D", "")) * (text.endsWith("ms") ? 1 : 1000));
+    }
+}
