@@ -21,6 +21,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Injects the rounds of a {@link ChaosSchedule} under load, and then checks the clients' history. */
 @Command(
@@ -99,7 +101,14 @@ final class ChaosBenchmark extends Benchmark {
                         : schedule.next();
                 rounds.add(run(round, installation, traffic));
             }
-            return summarize(rounds, traffic.finish());
+            SiteTraffic.Result result = traffic.finish();
+            JsonNode incidents = rounds.getLast().stuck()
+                    ? MissingNode.getInstance()
+                    : installation
+                            .control(installation.site(1))
+                            .get("/api/v1/incidents?cluster=db&limit=1000")
+                            .path("items");
+            return summarize(rounds, result, incidents);
         }
     }
 
@@ -138,7 +147,7 @@ final class ChaosBenchmark extends Benchmark {
         return new CompletedRound(round, startedAt, System.nanoTime(), stuck.isPresent());
     }
 
-    private BenchmarkResult summarize(List<CompletedRound> rounds, SiteTraffic.Result result) {
+    private BenchmarkResult summarize(List<CompletedRound> rounds, SiteTraffic.Result result, JsonNode incidents) {
         History sql = result.database().throughGateways();
         MarkdownTable table = new MarkdownTable("Faults", "Duration (s)", "SQL outage (ms)", "Store outage (ms)");
         int fullDiskOutages = 0;
@@ -160,6 +169,7 @@ final class ChaosBenchmark extends Benchmark {
         long from = rounds.getFirst().startedAt();
         long to = rounds.getLast().endedAt();
         boolean stuck = rounds.getLast().stuck();
+        DowntimeComparison downtime = DowntimeComparison.of(sql, incidents, from, to);
         ResultLine line = new ResultLine()
                 .add("seed", seed)
                 .add("rounds", rounds.size())
@@ -171,6 +181,8 @@ final class ChaosBenchmark extends Benchmark {
                 .add("stuck", stuck ? 1 : 0)
                 .add("full_disk_outages", fullDiskOutages)
                 .add("sql_availability", 100 * sql.availability(from, to))
+                .add("reported_downtime_ratio", downtime.reportedRatio())
+                .add("outages_without_one_incident", downtime.unmatched())
                 .add("store_availability", 100 * result.store().availability(from, to))
                 .add("http_availability", 100 * (1 - result.http().errorRate()));
         return new BenchmarkResult(table, List.of(), line, result.isValid() && !stuck);
