@@ -69,7 +69,7 @@ final class PrimarySupervisor implements AutoCloseable {
     private String lastWaitReason = "";
     private boolean sampled;
 
-    /** Set from the cluster's creation until it is first writable. The wait for its first standby is no outage. */
+    /** Set from the cluster's creation until it is writable with a standby. The wait for that is no outage. */
     private boolean isBeingCreated;
 
     /** Work that runs in the background. It delays reconciliation only where hooks are declared to do so. */
@@ -185,7 +185,12 @@ final class PrimarySupervisor implements AutoCloseable {
             metrics.availability().suspend(cluster);
         } else if (input.cluster().cluster().spec().hasAgents()) {
             Writability sample = Writability.of(input.toSnapshot(stored), input.cluster());
-            isBeingCreated &= sample.state() != Writability.State.WRITABLE;
+            if (isBeingCreated && sample.state() == Writability.State.WRITABLE) {
+                // A new primary is briefly writable before it requires a standby.
+                isBeingCreated = input.cluster().nodes().size() > 1
+                        && input.toSnapshot(stored).reports().values().stream()
+                                .allMatch(report -> report.upstream().isEmpty());
+            }
             if (!isBeingCreated) {
                 sampled = true;
                 metrics.availability().sample(cluster, input.now(), sample);
