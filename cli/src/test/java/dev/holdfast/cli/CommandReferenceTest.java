@@ -124,7 +124,9 @@ class CommandReferenceTest {
                 .map(argument -> "| `%s` | %s%s |\n"
                         .formatted(
                                 name(argument),
-                                argument.isOption() && argument.required() ? "Required. " : "",
+                                argument.isOption() && argument.required() && argument.group() == null
+                                        ? "Required. "
+                                        : "",
                                 escape(String.join(" ", argument.description()))))
                 .collect(Collectors.joining());
         return rows.isEmpty() ? "" : "\n| Argument | Description |\n|---|---|\n" + rows;

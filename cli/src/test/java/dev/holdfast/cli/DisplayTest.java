@@ -59,7 +59,7 @@ class DisplayTest {
                 eu       50%       2/4       a, b
 
                 Cluster db: 2 of 3 nodes healthy, primary db-1, STEADY, epoch 4
-                Availability: 99.899% in 30 days, objective 99.9%, -1% of the error budget left, unobserved 61s
+                Availability: 99.899% in 30 days, objective 99.9%, error budget exhausted, unobserved 61s
                 NODE   ROLE      HEALTH      STATE      TRAFFIC   REGION   ZONE   ADDRESS   LAG                     AGENT
                 db-1   PRIMARY   HEALTHY     ENABLED    yes       eu       a      h1:5432   -                       unknown
                 db-2   STANDBY   DEGRADED    ENABLED    yes       eu       b      h2:5432   50 MiB, not streaming   reachable

@@ -27,7 +27,9 @@ class WorkTest {
             failover db --allow-data-loss --reason x   | /clusters/db/failover         | {'reason':'x','allowDataLoss':true}
             pause db --reason x                        | /clusters/db/failover/pause   | {'reason':'x'}
             resume db                                  | /clusters/db/failover/resume  | {}
-            drain n --drain-timeout 2m --force         | /nodes/n/drain?force=true     | {'timeout':'120s'}
+            pause --all --reason x                     | /failovers/pause              | {'reason':'x'}
+            resume --all                               | /failovers/resume             | {}
+            drain n --drain-timeout 2m --force         | /nodes/n/drain?force=true     | {'timeout':'2m'}
             enable n                                   | /nodes/n/enable               | {}
             restart web --node a,b --max-unavailable 2 | /clusters/web/rolling-restart | {'maxUnavailable':2,'nodes':['a','b']}
             evacuate eu --stages 50,100 --hold 500ms   | /regions/eu/evacuations       | {'plan':{'hold':'500ms','movePrimaries':true,'stages':[50,100]}}
@@ -45,8 +47,8 @@ class WorkTest {
             execute p --reason x                       | /dr-plans/p/executions        | {'reason':'x'}
             approve op --step s                        | /operations/op/confirm        | {'step':'s'}
             acknowledge 7 --comment x                  | /alerts/7/acknowledge         | {'comment':'x'}
-            silence -l node=n --for 1h --reason x      | /silences                     | {'labels':{'node':'n'},'duration':'3600s','reason':'x'}
-            silence 7 --for 1m --reason x              | /silences                     | {'rule':'R','labels':{'node':'n'},'duration':'60s','reason':'x'}
+            silence -l node=n --for 1h --reason x      | /silences                     | {'labels':{'node':'n'},'duration':'1h','reason':'x'}
+            silence 7 --for 1m --reason x              | /silences                     | {'rule':'R','labels':{'node':'n'},'duration':'1m','reason':'x'}
             cancel op                                  | /operations/op/cancel         | {}
             """)
     void sendsTheRequestOrItsDryRun(String commandLine, String path, String body) {

@@ -25,8 +25,10 @@ function achieved({ availability, target }) {
 
 const objective = ({ target, windowDays }) => `${target === undefined ? "None" : `${target}%`}, ${windowDays} days`;
 
-const budget = ({ errorBudgetRemaining }) =>
-  errorBudgetRemaining === undefined ? "–" : `${formatNumber(Math.floor(errorBudgetRemaining))}%`;
+const budget = ({ errorBudgetRemaining }) => {
+  if (errorBudgetRemaining === undefined) return "–";
+  return errorBudgetRemaining < 0 ? "Exhausted" : `${formatNumber(Math.floor(errorBudgetRemaining))}%`;
+};
 
 /** Draws one bar for each day of the window. A day without measurements is neither good nor bad. */
 function dailyStrip({ days, windowDays, to, target = DEFAULT_TARGET }) {

@@ -2,21 +2,22 @@ package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.output.Json;
-import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.ChangeCommand;
 import dev.holdfast.cli.session.Session;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Pauses automatic failover. */
-@Command(name = "pause", description = "Pause the automatic failover of a cluster. Manual failovers remain possible.")
+@Command(
+        name = "pause",
+        description = "Pause the automatic failover of one or all clusters. Manual failovers remain possible.")
 public final class PauseCommand extends ChangeCommand {
 
-    @Parameters(paramLabel = "CLUSTER", description = "ID of the cluster.")
-    private String cluster = "";
+    @ArgGroup(multiplicity = "1")
+    private PauseTarget target = new PauseTarget();
 
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Reason, recorded in the journal.")
     private String reason = "";
@@ -27,7 +28,7 @@ public final class PauseCommand extends ChangeCommand {
 
     @Override
     protected ApiPath path() {
-        return ResourceKind.CLUSTER.path(cluster, "failover", "pause");
+        return target.path("pause");
     }
 
     @Override
@@ -37,6 +38,6 @@ public final class PauseCommand extends ChangeCommand {
 
     @Override
     protected String report(JsonNode response) {
-        return "Paused the automatic failover of cluster " + cluster;
+        return "Paused the automatic failover of " + target.describe();
     }
 }

@@ -1,19 +1,18 @@
 package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
-import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.ChangeCommand;
 import dev.holdfast.cli.session.Session;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Resumes automatic failover. */
-@Command(name = "resume", description = "Resume the automatic failover of a cluster.")
+@Command(name = "resume", description = "Resume the automatic failover of one or all clusters.")
 public final class ResumeCommand extends ChangeCommand {
 
-    @Parameters(paramLabel = "CLUSTER", description = "ID of the cluster.")
-    private String cluster = "";
+    @ArgGroup(multiplicity = "1")
+    private PauseTarget target = new PauseTarget();
 
     public ResumeCommand(Session session) {
         super(session);
@@ -21,12 +20,13 @@ public final class ResumeCommand extends ChangeCommand {
 
     @Override
     protected ApiPath path() {
-        return ResourceKind.CLUSTER.path(cluster, "failover", "resume");
+        return target.path("resume");
     }
 
     @Override
     protected String report(JsonNode response) {
-        return "Resumed the automatic failover of cluster " + cluster
+        return "Resumed the automatic failover of " + target.describe()
+                + (target.isGlobal() ? ", except those that were paused individually" : "")
                 + (response.hasNonNull("globalPause") ? ", but it is still paused for all clusters" : "");
     }
 }

@@ -6,6 +6,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -33,12 +34,18 @@ public final class Converters {
         };
     }
 
-    /** Returns a duration in the syntax of the API, or null for null. */
+    /** Returns a duration in the syntax of the API with the largest exact unit, or null for null. */
     public static @Nullable String formatDuration(@Nullable Duration duration) {
         if (duration == null) {
             return null;
         }
-        return duration.toMillisPart() == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
+        long millis = duration.toMillis();
+        return Stream.of("d", "h", "m", "s")
+                .filter(unit -> millis > 0 || unit.equals("s"))
+                .filter(unit -> millis % parseDuration("1" + unit).toMillis() == 0)
+                .findFirst()
+                .map(unit -> millis / parseDuration("1" + unit).toMillis() + unit)
+                .orElse(millis + "ms");
     }
 
     /** Parses a time with an offset, as RFC 3339 or as PostgreSQL prints it ({@code 2026-03-01 12:00:00.5+01}). */

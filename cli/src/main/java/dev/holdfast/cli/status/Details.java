@@ -29,10 +29,10 @@ final class Details {
     }
 
     /** Sets the fields that arrive in time, and returns the first error for each other field name. */
-    Map<String, String> load(Duration timeout) {
+    Map<String, CommandException> load(Duration timeout) {
         ExecutorService executor = Executors.newFixedThreadPool(
                 CONCURRENT_REQUESTS, Thread.ofPlatform().daemon().factory());
-        Map<String, String> failures = new LinkedHashMap<>();
+        Map<String, CommandException> failures = new LinkedHashMap<>();
         try {
             List<Future<JsonNode>> responses = executor.invokeAll(
                     details.stream().map(Detail::request).toList(), timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -44,8 +44,17 @@ final class Details {
                     case FAILED ->
                         failures.putIfAbsent(
                                 detail.name(),
-                                String.valueOf(response.exceptionNow().getMessage()));
-                    default -> failures.putIfAbsent(detail.name(), "no response in " + timeout.toSeconds() + "s");
+                                response.exceptionNow() instanceof CommandException failure
+                                        ? failure
+                                        : new CommandException(
+                                                ExitCode.INTERNAL,
+                                                response.exceptionNow().toString(),
+                                                response.exceptionNow()));
+                    default ->
+                        failures.putIfAbsent(
+                                detail.name(),
+                                new CommandException(
+                                        ExitCode.UNAVAILABLE, "no response in " + timeout.toSeconds() + "s"));
                 }
             }
         } catch (InterruptedException e) {

@@ -112,8 +112,9 @@ public final class DoctorCommand implements Callable<Integer> {
                         kind.plural(), kind.type() == ResourceKind.Type.HISTORY ? BUNDLE_HISTORY : Integer.MAX_VALUE));
         lists.forEach((name, limit) ->
                 details.add(parts, name, () -> parts.arrayNode().addAll(api.list(ApiPath.of(name), limit))));
-        Map<String, String> failures = details.load(TIMEOUT.multipliedBy(4));
-        failures.forEach(parts.putObject("errors")::put);
+        Map<String, CommandException> failures = details.load(TIMEOUT.multipliedBy(4));
+        ObjectNode errors = parts.putObject("errors");
+        failures.forEach((name, failure) -> errors.put(name, failure.getMessage()));
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             for (Map.Entry<String, JsonNode> part : parts.properties()) {
                 zip.putNextEntry(new ZipEntry(part.getKey() + ".json"));

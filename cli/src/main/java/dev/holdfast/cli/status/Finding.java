@@ -2,6 +2,7 @@ package dev.holdfast.cli.status;
 
 import static dev.holdfast.cli.output.Json.text;
 
+import dev.holdfast.cli.exit.CommandException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,17 +30,13 @@ record Finding(Severity severity, String subject, String summary, String next) {
     /** Readiness conditions that the agents' findings or the cluster's warnings already state. */
     private static final Set<String> STATED_ELSEWHERE = Set.of("PRIMARY_UNAVAILABLE", "PAUSED");
 
-    /** The start of each warning of {@code status} that an alert rule also reports. */
-    private static final Map<String, String> WARNINGS_BY_RULE =
-            Map.of("FAILOVER_BLOCKED", "failover is blocked", "CLUSTER_DOWN", "no node is serving");
-
     /**
      * Returns the findings in a status with its details, the worst first. Within a severity, faults of single components
      * precede their effects.
      *
      * @param failures the error for each detail that could not be loaded
      */
-    static List<Finding> allOf(JsonNode status, Map<String, String> failures) {
+    static List<Finding> allOf(JsonNode status, Map<String, CommandException> failures) {
         List<Finding> findings = new ArrayList<>();
         if (!status.path("storeReachable").asBoolean(true)) {
             findings.add(new Finding(
@@ -57,32 +54,41 @@ record Finding(Severity severity, String subject, String summary, String next) {
         }
         status.path("clusters").forEach(cluster -> findings.addAll(ofAgents(cluster)));
         Set<String> diagnosed = findings.stream().map(Finding::subject).collect(Collectors.toSet());
-        status.at("/risks/items")
-                .valueStream()
+        JsonNode risks = status.at("/risks/items");
+        risks.valueStream()
                 .map(Finding::ofRisk)
                 .filter(risk -> !diagnosed.contains(risk.subject()) || risk.severity() == Severity.CRITICAL)
                 .forEach(findings::add);
         status.path("clusters")
-                .forEach(cluster -> ofCluster(cluster, status.at("/risks/items"))
-                        .filter(finding -> !diagnosed.contains(finding.subject()))
-                        .filter(finding -> findings.stream()
-                                .noneMatch(known -> known.summary().contains(finding.summary())))
-                        .forEach(findings::add));
+                .valueStream()
+                .flatMap(cluster -> ofCluster(cluster, risks))
+                .filter(finding -> !diagnosed.contains(finding.subject()))
+                .filter(finding ->
+                        findings.stream().noneMatch(known -> known.summary().contains(finding.summary())))
+                .forEach(findings::add);
         if (status.hasNonNull("globalPause")) {
             findings.add(new Finding(
                     Severity.WARNING,
                     "all clusters",
                     text(status, "globalPause/by") + " has paused automatic failover: "
                             + text(status, "globalPause/reason"),
-                    "POST /api/v1/failovers/resume"));
+                    "holdfast resume --all"));
         }
-        failures.forEach((name, error) -> findings.add(new Finding(
-                Severity.UNKNOWN,
-                error.contains("state store") ? "store" : name.equals("risks") ? "health-service" : "failover-service",
-                "Cannot check " + name + ": " + error.lines().findFirst().orElse(""),
-                error.contains("state store") ? "" : "holdfast version")));
+        failures.forEach((name, failure) -> findings.add(ofFailure(name, failure)));
         findings.sort(Comparator.comparing(Finding::severity));
         return findings;
+    }
+
+    private static Finding ofFailure(String name, CommandException failure) {
+        String summary = "Cannot check " + name + ": "
+                + failure.getMessage().lines().findFirst().orElse("");
+        return failure.problemCode().equals("store-unavailable")
+                ? new Finding(Severity.UNKNOWN, "store", summary, "")
+                : new Finding(
+                        Severity.UNKNOWN,
+                        name.equals("risks") ? "health-service" : "failover-service",
+                        summary,
+                        "holdfast version");
     }
 
     /** A node's fault is critical while its cluster is not steady, because it is then a likely cause. */
@@ -127,11 +133,12 @@ record Finding(Severity severity, String subject, String summary, String next) {
     }
 
     private static Stream<Finding> ofCluster(JsonNode cluster, JsonNode risks) {
-        List<String> statedByRisks = risks.valueStream()
+        Set<String> breachedRules = risks.valueStream()
                 .filter(risk -> text(risk, "labels/cluster").equals(text(cluster, "id")))
-                .flatMap(risk -> Stream.ofNullable(WARNINGS_BY_RULE.get(text(risk, "rule"))))
-                .toList();
-        boolean hasFaultyNode = !ofAgents(cluster).isEmpty();
+                .map(risk -> text(risk, "rule"))
+                .collect(Collectors.toSet());
+        boolean hasFaultyNode =
+                cluster.at("/replication/agents").valueStream().anyMatch(agent -> agent.hasNonNull("finding"));
         String subject = "cluster " + text(cluster, "id");
         return Stream.concat(
                 cluster.at("/readiness/conditions")
@@ -144,11 +151,10 @@ record Finding(Severity severity, String subject, String summary, String next) {
                                 condition.hasNonNull("node") ? "node " + text(condition, "node") : subject,
                                 text(condition, "reason"),
                                 text(condition, "remedy"))),
-                StatusReport.warnings(cluster).stream()
-                        .filter(warning -> statedByRisks.stream().noneMatch(warning::startsWith))
-                        .map(warning -> warning.split("\n *", 2))
-                        .map(parts ->
-                                new Finding(Severity.WARNING, subject, parts[0], parts.length > 1 ? parts[1] : "")));
+                ClusterWarning.allOf(cluster).stream()
+                        .filter(warning ->
+                                warning.rule().filter(breachedRules::contains).isEmpty())
+                        .map(warning -> new Finding(Severity.WARNING, subject, warning.summary(), warning.remedy())));
     }
 
     @Override

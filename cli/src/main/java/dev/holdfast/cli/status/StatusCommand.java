@@ -50,10 +50,9 @@ public final class StatusCommand implements Runnable {
         details.add(
                 status,
                 "availability",
-                () -> status.arrayNode()
-                        .addAll(api.list(ApiPath.of("availability"), Integer.MAX_VALUE))
-                        .removeIf(item ->
-                                clusterId != null && !Json.text(item, "cluster").equals(clusterId)));
+                () -> clusterId == null
+                        ? status.arrayNode().addAll(api.list(ApiPath.of("availability"), Integer.MAX_VALUE))
+                        : status.arrayNode().add(api.get(ApiPath.of("clusters", clusterId, "availability"))));
         for (JsonNode cluster : clusters) {
             // Only PostgreSQL clusters have a quorum.
             if (cluster.path("primary").has("guaranteed")) {
@@ -62,7 +61,8 @@ public final class StatusCommand implements Runnable {
             }
         }
         details.load(DETAILS_TIMEOUT)
-                .forEach((name, reason) -> session.terminal().note("warning: cannot show " + name + ": " + reason));
+                .forEach((name, failure) ->
+                        session.terminal().note("warning: cannot show " + name + ": " + failure.getMessage()));
         output.print(session.terminal(), status, () -> StatusReport.render(status));
     }
 

@@ -35,7 +35,8 @@ final class StatusReport {
                     + " be outdated.");
         }
         if (status.hasNonNull("globalPause")) {
-            sections.add("Warning: automatic failover of all clusters " + describePause(status.path("globalPause")));
+            sections.add("Warning: automatic failover of all clusters "
+                    + ClusterWarning.describePause(status.path("globalPause")));
         }
         sections.add(status.path("regions").isEmpty() ? "No regions are declared." : regions(status.path("regions")));
         for (JsonNode cluster : status.path("clusters")) {
@@ -57,7 +58,7 @@ final class StatusReport {
                     .valueStream()
                     .filter(agent -> agent.hasNonNull("finding"))
                     .forEach(agent -> lines.add("Warning: " + text(agent, "finding") + "\n  " + text(agent, "remedy")));
-            warnings(cluster).forEach(warning -> lines.add("Warning: " + warning));
+            ClusterWarning.allOf(cluster).forEach(warning -> lines.add(warning.toString()));
             sections.add(lines.toString());
         }
         if (status.has("alerts")) {
@@ -105,13 +106,15 @@ final class StatusReport {
         return "Availability: " + achieved + " in " + text(item, "windowDays") + " days"
                 + (item.hasNonNull("target") ? ", objective " + text(item, "target") + "%" : "")
                 + (item.hasNonNull("errorBudgetRemaining")
-                        ? ", "
-                                + (long) Math.floor(
-                                        item.path("errorBudgetRemaining").asDouble()) + "% of the error budget left"
+                        ? ", " + errorBudget(item.path("errorBudgetRemaining").asDouble())
                         : "")
                 + ", unobserved "
                 + Converters.formatDuration(
                         Converters.parseDuration(text(item, "unobserved")).truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private static String errorBudget(double percentLeft) {
+        return percentLeft < 0 ? "error budget exhausted" : (long) percentLeft + "% of the error budget left";
     }
 
     private static String nodes(JsonNode cluster) {
@@ -180,39 +183,5 @@ final class StatusReport {
             amount /= KIB;
         }
         return amount + " GiB";
-    }
-
-    static List<String> warnings(JsonNode cluster) {
-        List<String> warnings = new ArrayList<>();
-        JsonNode primary = cluster.path("primary");
-        if (primary.hasNonNull("blocked")) {
-            warnings.add("failover is blocked: " + text(primary, "blocked/reason") + "\n  "
-                    + text(primary, "blocked/remedy"));
-        }
-        if (primary.hasNonNull("paused")) {
-            warnings.add("automatic failover " + describePause(primary.path("paused")) + "\n  Run `holdfast resume "
-                    + text(cluster, "id") + "` when the reason no longer applies.");
-        }
-        if (primary.hasNonNull("scheduled")) {
-            warnings.add(
-                    text(primary, "scheduled/by") + " has scheduled a switchover for " + text(primary, "scheduled/at"));
-        }
-        primary.path("durabilityRisks").forEach(risk -> warnings.add("durability is at risk: " + risk.asString()));
-        if (cluster.path("panic").asBoolean(false)) {
-            warnings.add("too few nodes are available, so the gateway routes to all of them (panic mode)");
-        } else if (cluster.path("down").asBoolean(false)) {
-            warnings.add("no node is serving, so its requests fail");
-        }
-        if (cluster.at("/spares/shortfall").asInt(0) > 0) {
-            warnings.add("serving nodes are short by " + text(cluster, "spares/shortfall"));
-        }
-        if (cluster.hasNonNull("lostDependency")) {
-            warnings.add("its dependency " + text(cluster, "lostDependency") + " is down");
-        }
-        return warnings;
-    }
-
-    private static String describePause(JsonNode pause) {
-        return "was paused by " + text(pause, "by") + ": " + text(pause, "reason");
     }
 }
