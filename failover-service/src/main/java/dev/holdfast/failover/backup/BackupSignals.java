@@ -66,7 +66,7 @@ final class BackupSignals implements SignalSource {
     private static Optional<String> summarize(BackupStatus status, List<String> problems) {
         return problems.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Cluster " + status.cluster() + ": " + String.join(" ", problems));
+                : Optional.of("Backups of cluster " + status.cluster() + ": " + String.join(" ", problems));
     }
 
     /** Counts from the schedule, so that one threshold suits daily and weekly backups. */

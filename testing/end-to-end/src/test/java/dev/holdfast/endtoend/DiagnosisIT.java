@@ -139,7 +139,7 @@ class DiagnosisIT {
                     awaitRotation("node-1");
                     awaitRotation("node-2");
                 },
-                "cannot serve requests",
+                "no healthy node",
                 "200");
     }
 

@@ -249,7 +249,7 @@ public final class ConditionAssessor {
         }
         // Without routes, disabling every node starts no alert, but disabling the failed ones does not end the outage.
         if ((snapshot.unavailable() || snapshot.lacksServingNode()) && (!down.isEmpty() || isFiring(key))) {
-            return Optional.of("Cluster %s cannot serve requests; %d of its %d nodes are down."
+            return Optional.of("Cluster %s has no healthy node that can serve; %d of its %d nodes are down."
                     .formatted(id, down.size(), snapshot.nodes().size()));
         }
         SyncQuorum quorum = snapshot.primary()

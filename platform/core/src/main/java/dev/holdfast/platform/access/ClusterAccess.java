@@ -60,9 +60,11 @@ public record ClusterAccess(ClusterSelection selection) {
 
     /** Like {@link #require(StateView, ClusterId)}, outside a transaction. */
     public void require(ClusterStateStore store, ClusterId id) {
-        if (isLimited()
-                && store.read(view -> view.cluster(id)).filter(this::allows).isEmpty()) {
-            throw selection.denial("cluster " + id);
+        if (isLimited()) {
+            store.read(view -> {
+                require(view, id);
+                return id;
+            });
         }
     }
 
