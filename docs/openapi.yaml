@@ -14100,6 +14100,10 @@ components:
           items:
             $ref: "#/components/schemas/ReplicationSlot"
           description: "Persistent replication slots of the server, sorted by name. Absent, rather than empty, if they could not be read."
+        lastWalReceivedAt:
+          type: "string"
+          example: "500ms"
+          description: "Uptime of the agent when it last saw the server receive WAL as a standby. Absent if it never has."
       description: "Conditions on a node that health checks do not see, and that affect failover."
     NodeHealthView:
       type: "object"

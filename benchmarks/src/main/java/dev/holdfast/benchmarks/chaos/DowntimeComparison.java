@@ -35,7 +35,7 @@ record DowntimeComparison(double reportedRatio, long unmatched) {
         long unmatched = 0;
         for (History.Gap outage : measured) {
             List<Long> overlapping = reported.stream()
-                    .filter(gap -> gap.from() < outage.to() && gap.to() > outage.from())
+                    .filter(outage::overlaps)
                     .map(gap -> TimeUnit.NANOSECONDS.toMillis(gap.nanos()))
                     .toList();
             System.out.println("outage of " + TimeUnit.NANOSECONDS.toMillis(outage.nanos()) + " ms, incidents of "
@@ -44,7 +44,7 @@ record DowntimeComparison(double reportedRatio, long unmatched) {
         }
         long total = reported.stream()
                 .filter(gap -> gap.nanos() >= History.MIN_OUTAGE.toNanos()
-                        || measured.stream().anyMatch(outage -> gap.from() < outage.to() && gap.to() > outage.from()))
+                        || measured.stream().anyMatch(gap::overlaps))
                 .mapToLong(History.Gap::nanos)
                 .sum();
         long expected = measured.stream().mapToLong(History.Gap::nanos).sum();

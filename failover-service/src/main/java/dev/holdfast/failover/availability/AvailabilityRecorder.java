@@ -12,6 +12,7 @@ import dev.holdfast.platform.store.AvailabilityHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -137,6 +138,7 @@ public final class AvailabilityRecorder implements Reconciler<String> {
         }
         if (!unresumed.isEmpty() || (endOrphans && !sources.isEmpty())) {
             writePending();
+            unresumed.forEach(this::backdate);
             List<Incident> ongoing = history.ongoingIncidents();
             synchronized (this) {
                 for (ClusterTimeline timeline : sources) {
@@ -164,6 +166,30 @@ public final class AvailabilityRecorder implements Reconciler<String> {
         }
         measurements.subList(0, Math.max(0, measurements.size() - MAX_PENDING)).clear();
         writePending();
+    }
+
+    private void backdate(ClusterTimeline timeline) {
+        if (!(timeline instanceof WriteTimeline writes)) {
+            return;
+        }
+        Optional<Instant> since;
+        synchronized (this) {
+            since = writes.lastReplicatedBeforeFirstSample();
+        }
+        since.flatMap(
+                        time -> history
+                                .rollups(
+                                        List.of(writes.cluster()),
+                                        Rollup.Resolution.DAY,
+                                        time.minus(Duration.ofDays(2)))
+                                .stream()
+                                .map(Rollup::until)
+                                .max(Comparator.naturalOrder()))
+                .ifPresent(observedUntil -> {
+                    synchronized (this) {
+                        writes.backdate(observedUntil);
+                    }
+                });
     }
 
     private void writePending() {

@@ -188,7 +188,7 @@ final class PrimarySupervisor implements AutoCloseable {
             if (isBeingCreated && sample.state() == Writability.State.WRITABLE) {
                 // A new primary is briefly writable before it requires a standby.
                 isBeingCreated = input.cluster().nodes().size() > 1
-                        && input.toSnapshot(stored).reports().values().stream()
+                        && input.reports().values().stream()
                                 .allMatch(report -> report.upstream().isEmpty());
             }
             if (!isBeingCreated) {

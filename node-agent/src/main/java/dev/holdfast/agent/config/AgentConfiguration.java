@@ -288,8 +288,10 @@ class AgentConfiguration {
             PauseDetector pauseDetector,
             ControlPlaneContact contact,
             AgentSettings settings,
-            LongSupplier nanoClock) {
-        return new PostgresSupervisor(engine, executor, pauseDetector, contact, settings.timings(), nanoClock);
+            LongSupplier nanoClock,
+            PrimaryLease lease) {
+        return new PostgresSupervisor(
+                engine, executor, pauseDetector, contact, settings.timings(), nanoClock, lease::uptime);
     }
 
     /** Runs on a dedicated thread, because it may wait for the upstream. */

@@ -248,7 +248,8 @@ final class ReportBuilder {
                 engine.diskUsedPercent(),
                 supervisor.positionUnknownFor().truncatedTo(ChronoUnit.MILLIS),
                 engine.subscriptions(),
-                observed.map(ServerObservation::replicationSlots));
+                observed.map(ServerObservation::replicationSlots),
+                supervisor.lastWalReceivedAt());
     }
 
     private List<NodeProblem> problems(Optional<ServerObservation> observed) {

@@ -16,6 +16,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     private final ControlPlaneContact controlPlane;
     private final SupervisorTimings timings;
     private final LongSupplier nanoClock;
+    private final Supplier<Duration> uptime;
     private final ServerMonitor monitor;
     private final DataPresence dataPresence;
     private final Lock statusLock = new ReentrantLock();
@@ -54,6 +57,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     private volatile ServerStatus status;
     private volatile Optional<Lsn> lastKnownLsn = Optional.empty();
     private volatile OptionalLong positionUnknownSince = OptionalLong.empty();
+    private volatile Optional<Duration> lastWalReceivedAt = Optional.empty();
     private OptionalLong lastAttempt = OptionalLong.empty();
     private Optional<RoleMarker> roleMarker = Optional.empty();
 
@@ -63,13 +67,15 @@ public final class PostgresSupervisor implements AutoCloseable {
             PauseDetector pauseDetector,
             ControlPlaneContact controlPlane,
             SupervisorTimings timings,
-            LongSupplier nanoClock) {
+            LongSupplier nanoClock,
+            Supplier<Duration> uptime) {
         this.engine = engine;
         this.executor = executor;
         this.pauseDetector = pauseDetector;
         this.controlPlane = controlPlane;
         this.timings = timings;
         this.nanoClock = nanoClock;
+        this.uptime = uptime;
         this.monitor = engine.newMonitor();
         this.dataPresence = new DataPresence(engine);
         this.status = ServerStatus.unknown(nanoClock.getAsLong());
@@ -157,6 +163,11 @@ public final class PostgresSupervisor implements AutoCloseable {
         return since.isPresent() ? Duration.ofNanos(nanoClock.getAsLong() - since.getAsLong()) : Duration.ZERO;
     }
 
+    /** Returns the agent's uptime when it last saw the server receive WAL as a standby; empty if it never has. */
+    public Optional<Duration> lastWalReceivedAt() {
+        return lastWalReceivedAt;
+    }
+
     /** Observes the server once and acts on the result. Failures are retried by the next call. */
     public void reconcile() {
         pauseDetector.check();
@@ -173,6 +184,9 @@ public final class PostgresSupervisor implements AutoCloseable {
                 positionUnknownSince = OptionalLong.empty();
             } else if (positionUnknownSince.isEmpty()) {
                 positionUnknownSince = OptionalLong.of(nanoClock.getAsLong());
+            }
+            if (observed.filter(this::hasReceivedWal).isPresent()) {
+                lastWalReceivedAt = Optional.of(uptime.get().truncatedTo(ChronoUnit.MILLIS));
             }
             lastKnownLsn = observed.flatMap(ServerObservation::lastKnownLsn).or(() -> lastKnownLsn);
             publish(status(startedAt, record, idle, running, observed, replies));
@@ -196,6 +210,13 @@ public final class PostgresSupervisor implements AutoCloseable {
             log.debug("{}", e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private boolean hasReceivedWal(ServerObservation next) {
+        return next.inRecovery()
+                && status.observation()
+                        .filter(last -> last.isStreaming() && !last.flushed().equals(next.flushed()))
+                        .isPresent();
     }
 
     private void publish(ServerStatus next) {

@@ -36,7 +36,8 @@ public record Incident(
 
     public static final Duration RETENTION = Duration.ofDays(400);
 
-    private static final Duration MAX_GAP = Duration.ofMinutes(5);
+    /** The longest time without an observation that an outage can be assumed to span. */
+    public static final Duration MAX_GAP = Duration.ofMinutes(5);
 
     private static final DateTimeFormatter ID_TIME =
             DateTimeFormatter.ofPattern("-yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);

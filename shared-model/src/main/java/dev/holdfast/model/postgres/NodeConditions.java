@@ -25,6 +25,8 @@ import java.util.Optional;
  * @param subscriptions names of the enabled logical replication subscriptions
  * @param replicationSlots persistent replication slots of the server, sorted by name. Absent, rather than empty, if
  *     they could not be read.
+ * @param lastWalReceivedAt uptime of the agent when it last saw the server receive WAL as a standby. Absent if it never
+ *     has.
  */
 @RecordBuilder
 public record NodeConditions(
@@ -37,7 +39,8 @@ public record NodeConditions(
         Optional<Integer> diskUsedPercent,
         Duration positionUnknownFor,
         List<String> subscriptions,
-        Optional<List<ReplicationSlot>> replicationSlots)
+        Optional<List<ReplicationSlot>> replicationSlots,
+        Optional<Duration> lastWalReceivedAt)
         implements NodeConditionsBuilder.With {
 
     public static final NodeConditions NONE = NodeConditionsBuilder.builder()

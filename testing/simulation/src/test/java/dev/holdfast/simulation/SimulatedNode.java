@@ -231,6 +231,7 @@ final class SimulatedNode {
                                                 ? Duration.ZERO
                                                 : Duration.ofMillis(clock() - Math.max(agentStartedAt, stoppedAt)),
                                         List.of(),
+                                        Optional.empty(),
                                         Optional.empty())
                                 .withLogicalSlots(slots(isPrimary).stream()
                                         .map(ReplicationSlot::name)

@@ -16,6 +16,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,8 +27,10 @@ import java.util.stream.Collectors;
  * @param at when the evidence was produced, on the store's clock
  * @param cause why the cluster is not writable; otherwise empty
  * @param unconfirmed the LSN that the synchronous standbys have confirmed, if the primary has flushed more
+ * @param lastReplicatedAt when a standby last received WAL, if the cluster is not writable and an agent knows
  */
-public record Writability(State state, Instant at, String cause, Optional<Lsn> unconfirmed) {
+public record Writability(
+        State state, Instant at, String cause, Optional<Lsn> unconfirmed, Optional<Instant> lastReplicatedAt) {
 
     /** Standbys keep a broken connection for several seconds, so they vouch for a primary only after this time. */
     static final Duration DETECTION_TIME = Duration.ofSeconds(10);
@@ -42,9 +45,24 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
     public static Writability of(FailoverSnapshot snapshot, ClusterSnapshot cluster) {
         FailoverConditions conditions = new FailoverConditions(snapshot, FailoverSafetyRules.DEFAULT);
         Optional<NodeObservation> latest = conditions.latestReport(conditions.primary());
-        return latest.filter(report -> !report.freshness().overdue())
+        Writability sample = latest.filter(report -> !report.freshness().overdue())
                 .map(report -> ofReport(conditions, cluster, report))
                 .orElseGet(() -> withoutReport(conditions, cluster, latest));
+        return sample.state == State.UNWRITABLE ? sample.withLastReplicatedAt(lastReplicatedAt(snapshot)) : sample;
+    }
+
+    private static Optional<Instant> lastReplicatedAt(FailoverSnapshot snapshot) {
+        return snapshot.reports().values().stream()
+                .flatMap(report -> report.conditions().lastWalReceivedAt().stream()
+                        .map(uptime -> snapshot.now()
+                                .minus(report.age())
+                                .minus(report.clock().reading())
+                                .plus(uptime)))
+                .max(Comparator.naturalOrder());
+    }
+
+    Writability withLastReplicatedAt(Optional<Instant> time) {
+        return new Writability(state, at, cause, unconfirmed, time);
     }
 
     private static Writability ofReport(
@@ -155,14 +173,14 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
     }
 
     static Writability writable(Instant at, Optional<Lsn> unconfirmed) {
-        return new Writability(State.WRITABLE, at, "", unconfirmed);
+        return new Writability(State.WRITABLE, at, "", unconfirmed, Optional.empty());
     }
 
-    public static Writability unwritable(Instant at, String cause) {
-        return new Writability(State.UNWRITABLE, at, cause, Optional.empty());
+    static Writability unwritable(Instant at, String cause) {
+        return new Writability(State.UNWRITABLE, at, cause, Optional.empty(), Optional.empty());
     }
 
     static Writability unknown(Instant at) {
-        return new Writability(State.UNKNOWN, at, "", Optional.empty());
+        return new Writability(State.UNKNOWN, at, "", Optional.empty(), Optional.empty());
     }
 }

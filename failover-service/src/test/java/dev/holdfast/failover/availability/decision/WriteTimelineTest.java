@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteTimelineTest {
 
@@ -114,5 +116,56 @@ class WriteTimelineTest {
             assertThat(incident.duration()).hasSeconds(5);
             assertThat(incident.uncertainty()).hasSeconds(5);
         });
+    }
+
+    @Test
+    void reportsStandbysThatStopConfirmingOnlyBriefly() {
+        sample(0, 750, WriteTimelineTest::up);
+        sample(1000, 3250, at -> Writability.writable(at, Optional.of(new Lsn(7))));
+        sample(3500, 4000, WriteTimelineTest::up);
+
+        assertThat(timeline.drain().incidents())
+                .extracting(Incident::duration)
+                .containsExactly(Duration.ofMillis(2250));
+    }
+
+    /** The outage is first observed at 10 s, and ends at 11.125 s. */
+    @ParameterizedTest
+    @CsvSource({
+        "5000,    0,       6125", // Clients wrote until the outage.
+        "5000,    5500,    5625", // Stored time is not counted again.
+        "-30000,  0,       1125", // The cluster was idle.
+        "-400000, -500000, 1125" // Too long ago.
+    })
+    void datesAnOutageThatBeganBeforeATakeoverFromTheLastWal(long replicatedAt, long observedUntil, long expected) {
+        sample(10_000, 11_000, at -> down(at).withLastReplicatedAt(Optional.of(START.plusMillis(replicatedAt))));
+        sample(11_250, 12_000, WriteTimelineTest::up);
+
+        timeline.backdate(START.plusMillis(observedUntil));
+
+        ClusterTimeline.Changes changes = timeline.drain();
+        assertThat(changes.incidents()).extracting(Incident::duration).containsExactly(Duration.ofMillis(expected));
+        assertThat(sum(changes, Rollup::bad)).isEqualTo(expected);
+        assertThat(changes.measurements()).extracting(Rollup::start).isSorted();
+    }
+
+    @Test
+    void datesAnOutageThatBeganWhileNothingWasSampledFromTheLastWal() {
+        sample(0, 1000, WriteTimelineTest::up);
+        sample(30_000, 31_000, at -> down(at).withLastReplicatedAt(Optional.of(START.plusSeconds(20))));
+
+        ClusterTimeline.Changes changes = timeline.drain();
+        assertThat(changes.incidents()).extracting(Incident::startedAt).containsExactly(START.plusSeconds(20));
+        assertThat(sum(changes, Rollup::bad)).isEqualTo(11_000);
+        assertThat(sum(changes, Rollup::good)).isEqualTo(1000);
+    }
+
+    @Test
+    void doesNotCountHibernationAsPartOfAnOutage() {
+        sample(0, 1000, WriteTimelineTest::up);
+        timeline.suspend();
+        sample(30_000, 31_000, at -> down(at).withLastReplicatedAt(Optional.of(START.plusSeconds(2))));
+
+        assertThat(sum(timeline.drain(), Rollup::bad)).isEqualTo(1000);
     }
 }

@@ -101,6 +101,10 @@ public record History(List<Write> writes) {
         public long nanos() {
             return to - from;
         }
+
+        public boolean overlaps(Gap other) {
+            return from < other.to && to > other.from;
+        }
     }
 
     /** Returns the gaps of one second or more. */

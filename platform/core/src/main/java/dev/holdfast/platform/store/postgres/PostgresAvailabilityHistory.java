@@ -28,9 +28,16 @@ final class PostgresAvailabilityHistory implements AvailabilityHistory {
                 observed_ms = stored.observed_ms + excluded.observed_ms
             WHERE stored.until <= excluded.since""";
 
-    /** A late write by a former owner neither shortens an incident nor reopens it. */
+    /** A late write by a former owner neither shortens nor reopens an incident, and does not add its own view of one. */
     private static final String PUT_INCIDENT = """
-            INSERT INTO incident SELECT ?, id, ?, ?::jsonb FROM cluster WHERE id = ? FOR KEY SHARE
+            INSERT INTO incident
+            SELECT given.id, cluster.id, given.started_at, given.document
+            FROM cluster, (VALUES (?, ?::timestamptz, ?::jsonb)) AS given (id, started_at, document)
+            WHERE cluster.id = ? AND (EXISTS (SELECT FROM incident WHERE id = given.id) OR NOT EXISTS (
+                SELECT FROM incident AS other
+                WHERE other.cluster_id = cluster.id AND (given.document ->> 'until')::timestamptz
+                    BETWEEN other.started_at AND (other.document ->> 'until')::timestamptz))
+            FOR KEY SHARE OF cluster
             ON CONFLICT (id) DO UPDATE SET document = excluded.document
             WHERE ((incident.document ->> 'until')::timestamptz, NOT (incident.document -> 'ongoing')::boolean)
                 <= ((excluded.document ->> 'until')::timestamptz, NOT (excluded.document -> 'ongoing')::boolean)""";

@@ -31,8 +31,16 @@ public final class InMemoryAvailabilityHistory implements AvailabilityHistory {
                         (stored, later) -> !stored.until().isAfter(later.start()) ? stored.plus(later) : stored);
             }
         }
-        changed.forEach(incident -> incidents.merge(
-                incident.id(), incident, (stored, later) -> stored.until().isAfter(later.until()) ? stored : later));
+        changed.stream()
+                .filter(incident -> incidents.containsKey(incident.id())
+                        || incidents.values().stream()
+                                .noneMatch(other -> other.cluster().equals(incident.cluster())
+                                        && !incident.until().isBefore(other.startedAt())
+                                        && !incident.until().isAfter(other.until())))
+                .forEach(incident -> incidents.merge(
+                        incident.id(),
+                        incident,
+                        (stored, later) -> stored.until().isAfter(later.until()) ? stored : later));
     }
 
     @Override

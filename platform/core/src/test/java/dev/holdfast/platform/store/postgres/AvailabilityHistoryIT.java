@@ -65,4 +65,21 @@ class AvailabilityHistoryIT {
         assertThat(history.incident(old.id())).isEmpty();
         assertThat(history.incident(ongoing.id())).contains(ongoing);
     }
+
+    @Test
+    void ignoresAFormerOwnersViewOfAnOutageThatIsAlreadyStored() {
+        fixture.store().change(change -> {
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED));
+            return change.put(StoreFixtures.cluster("db")).version();
+        });
+        Instant start = Instant.parse("2026-03-01T12:00:00Z");
+        Incident stored = Incident.start(DB, start, Duration.ZERO, "Successor.").endBy(start.plusSeconds(20));
+        Incident late = Incident.start(DB, start.minusSeconds(1), Duration.ZERO, "Former owner.")
+                .withUntil(start.plusSeconds(2));
+
+        history.add(List.of(), List.of(stored));
+        history.add(List.of(), List.of(late));
+
+        assertThat(history.incidents(List.of(DB), Optional.empty(), 5)).containsExactly(stored);
+    }
 }
