@@ -22,6 +22,7 @@ import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.state.ClusterState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,10 +100,19 @@ class NodeProblemTest {
         scenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.UP, false, 0, 0);
         assertThat(scenario.readiness().status()).isEqualTo(Status.AT_RISK);
 
+        scenario.reports.computeIfPresent(
+                A, (_, report) -> report.with(new NodeObservation.Freshness(Duration.ofSeconds(6), true)));
+        assertThat(scenario.readiness().conditions())
+                .extracting(Condition::reason)
+                .as("an agent that waits for its server reports late")
+                .noneMatch(reason -> reason.contains("unreachable"));
+
         scenario.markUnreachable(A);
         assertThat(scenario.readiness().conditions())
                 .extracting(Condition::reason)
-                .containsExactly("a has an unreachable agent");
+                .singleElement()
+                .asString()
+                .startsWith("a has an unreachable agent");
         assertThat(scenario.readiness().dataLoss()).isEqualTo(DataLoss.UNKNOWN);
     }
 

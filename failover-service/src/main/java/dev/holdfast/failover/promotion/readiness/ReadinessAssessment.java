@@ -10,6 +10,7 @@ import dev.holdfast.failover.promotion.reconfiguration.DriftTracker;
 import dev.holdfast.failover.promotion.reconfiguration.ParameterRollout;
 import dev.holdfast.failover.promotion.safety.CandidateSelector;
 import dev.holdfast.failover.promotion.safety.FailoverConditions;
+import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
 import dev.holdfast.failover.promotion.safety.SlotTracker;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -199,14 +200,14 @@ public record ReadinessAssessment(FailoverConditions conditions) {
                             node,
                             ConditionType.PRIMARY_UNAVAILABLE,
                             report.map(fresh -> "is " + fresh.postgres() + " and does not serve as the primary")
-                                    .orElse("has an unreachable agent"));
+                                    .orElseGet(() -> describeMissingReport(node)));
         }
 
         if (report.isEmpty()) {
             return nodeCondition(
                     node,
                     ConditionType.STANDBY_UNAVAILABLE,
-                    conditions.usesFenceHook() ? "is unreachable" : "has an unreachable agent");
+                    conditions.usesFenceHook() ? "is unreachable" : describeMissingReport(node));
         }
         if (conditions.isDelayed(node)) {
             return nodeCondition(
@@ -282,5 +283,9 @@ public record ReadinessAssessment(FailoverConditions conditions) {
 
     private static Optional<Condition> nodeCondition(NodeId node, ConditionType type, String predicate) {
         return Optional.of(Condition.of(type, Optional.of(node), node + " " + predicate));
+    }
+
+    private String describeMissingReport(NodeId node) {
+        return NodeDiagnosis.of(conditions, node).orElseThrow().finding();
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -12,6 +13,9 @@ import java.util.stream.Collectors;
  * @param remedy the safest next step, as a sentence
  */
 public record NodeDiagnosis(NodeId node, String finding, String remedy) {
+
+    /** An agent whose server does not respond reports late, because each of its connection attempts must time out. */
+    private static final Duration MAX_WAIT_FOR_SERVER = Duration.ofSeconds(10);
 
     /**
      * Diagnoses a node. Returns empty if its server runs, and as a standby also streams.
@@ -64,10 +68,11 @@ public record NodeDiagnosis(NodeId node, String finding, String remedy) {
 
     /** Diagnoses a member of the cluster. */
     public static Optional<NodeDiagnosis> of(FailoverConditions conditions, NodeId node) {
-        return of(
-                node,
-                conditions.latestReport(node),
-                conditions.freshReport(node).isPresent());
+        Optional<NodeObservation> latest = conditions.latestReport(node);
+        boolean awaitsServer = latest.filter(report -> report.postgres() == NodeObservation.Postgres.UP
+                        && report.age().compareTo(MAX_WAIT_FOR_SERVER) <= 0)
+                .isPresent();
+        return of(node, latest, awaitsServer || conditions.freshReport(node).isPresent());
     }
 
     private static Optional<NodeDiagnosis> found(NodeId node, String finding, String remedy) {
