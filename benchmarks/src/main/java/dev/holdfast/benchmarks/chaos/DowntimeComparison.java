@@ -34,12 +34,15 @@ record DowntimeComparison(double reportedRatio, long unmatched) {
         List<History.Gap> measured = clients.outages(from, to);
         long unmatched = 0;
         for (History.Gap outage : measured) {
-            List<Long> overlapping = reported.stream()
+            List<String> overlapping = reported.stream()
                     .filter(outage::overlaps)
-                    .map(gap -> TimeUnit.NANOSECONDS.toMillis(gap.nanos()))
+                    .map(gap -> "%d ms starting at %+d ms"
+                            .formatted(
+                                    TimeUnit.NANOSECONDS.toMillis(gap.nanos()),
+                                    TimeUnit.NANOSECONDS.toMillis(gap.from() - outage.from())))
                     .toList();
-            System.out.println("outage of " + TimeUnit.NANOSECONDS.toMillis(outage.nanos()) + " ms, incidents of "
-                    + overlapping + " ms");
+            System.out.println(
+                    "outage of " + TimeUnit.NANOSECONDS.toMillis(outage.nanos()) + " ms, incidents of " + overlapping);
             unmatched += outage.nanos() > LONG_OUTAGE.toNanos() && overlapping.size() != 1 ? 1 : 0;
         }
         long total = reported.stream()

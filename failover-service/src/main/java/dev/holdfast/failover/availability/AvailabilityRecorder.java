@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps the timelines of the clusters that this replica observes, and stores their changes. Observers never wait for the
@@ -130,6 +131,7 @@ public final class AvailabilityRecorder implements Reconciler<String> {
     }
 
     private void store(List<ClusterTimeline> sources, boolean endOrphans) {
+        beginTimelines(sources);
         List<ClusterTimeline> unresumed;
         synchronized (this) {
             unresumed = sources.stream()
@@ -138,7 +140,6 @@ public final class AvailabilityRecorder implements Reconciler<String> {
         }
         if (!unresumed.isEmpty() || (endOrphans && !sources.isEmpty())) {
             writePending();
-            unresumed.forEach(this::backdate);
             List<Incident> ongoing = history.ongoingIncidents();
             synchronized (this) {
                 for (ClusterTimeline timeline : sources) {
@@ -168,28 +169,25 @@ public final class AvailabilityRecorder implements Reconciler<String> {
         writePending();
     }
 
-    private void backdate(ClusterTimeline timeline) {
-        if (!(timeline instanceof WriteTimeline writes)) {
-            return;
-        }
-        Optional<Instant> since;
+    private void beginTimelines(List<ClusterTimeline> sources) {
+        List<WriteTimeline> waiting;
         synchronized (this) {
-            since = writes.lastReplicatedBeforeFirstSample();
+            waiting = sources.stream()
+                    .flatMap(timeline -> timeline instanceof WriteTimeline writes && writes.awaitsBegin()
+                            ? Stream.of(writes)
+                            : Stream.empty())
+                    .toList();
         }
-        since.flatMap(
-                        time -> history
-                                .rollups(
-                                        List.of(writes.cluster()),
-                                        Rollup.Resolution.DAY,
-                                        time.minus(Duration.ofDays(2)))
-                                .stream()
-                                .map(Rollup::until)
-                                .max(Comparator.naturalOrder()))
-                .ifPresent(observedUntil -> {
-                    synchronized (this) {
-                        writes.backdate(observedUntil);
-                    }
-                });
+        for (WriteTimeline timeline : waiting) {
+            writePending();
+            Optional<Instant> observedUntil =
+                    history.rollups(List.of(timeline.cluster()), Rollup.Resolution.DAY, Instant.EPOCH).stream()
+                            .map(Rollup::until)
+                            .max(Comparator.naturalOrder());
+            synchronized (this) {
+                timeline.begin(observedUntil);
+            }
+        }
     }
 
     private void writePending() {

@@ -249,7 +249,7 @@ final class ReportBuilder {
                 supervisor.positionUnknownFor().truncatedTo(ChronoUnit.MILLIS),
                 engine.subscriptions(),
                 observed.map(ServerObservation::replicationSlots),
-                supervisor.lastWalReceivedAt());
+                supervisor.writeHistory().toEvidence(engine.isDiskFull()));
     }
 
     private List<NodeProblem> problems(Optional<ServerObservation> observed) {

@@ -16,7 +16,6 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +40,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     private static final String TASK = "supervise its server";
 
     /** Standbys reply every second. */
-    private static final Duration MAX_REPLY_GAP = Duration.ofSeconds(2);
+    static final Duration MAX_REPLY_GAP = Duration.ofSeconds(2);
 
     private final PostgresEngine engine;
     private final CommandExecutor executor;
@@ -49,7 +48,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     private final ControlPlaneContact controlPlane;
     private final SupervisorTimings timings;
     private final LongSupplier nanoClock;
-    private final Supplier<Duration> uptime;
+    private final WriteHistory writeHistory;
     private final ServerMonitor monitor;
     private final DataPresence dataPresence;
     private final Lock statusLock = new ReentrantLock();
@@ -57,7 +56,6 @@ public final class PostgresSupervisor implements AutoCloseable {
     private volatile ServerStatus status;
     private volatile Optional<Lsn> lastKnownLsn = Optional.empty();
     private volatile OptionalLong positionUnknownSince = OptionalLong.empty();
-    private volatile Optional<Duration> lastWalReceivedAt = Optional.empty();
     private OptionalLong lastAttempt = OptionalLong.empty();
     private Optional<RoleMarker> roleMarker = Optional.empty();
 
@@ -75,7 +73,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         this.controlPlane = controlPlane;
         this.timings = timings;
         this.nanoClock = nanoClock;
-        this.uptime = uptime;
+        this.writeHistory = new WriteHistory(uptime);
         this.monitor = engine.newMonitor();
         this.dataPresence = new DataPresence(engine);
         this.status = ServerStatus.unknown(nanoClock.getAsLong());
@@ -163,9 +161,8 @@ public final class PostgresSupervisor implements AutoCloseable {
         return since.isPresent() ? Duration.ofNanos(nanoClock.getAsLong() - since.getAsLong()) : Duration.ZERO;
     }
 
-    /** Returns the agent's uptime when it last saw the server receive WAL as a standby; empty if it never has. */
-    public Optional<Duration> lastWalReceivedAt() {
-        return lastWalReceivedAt;
+    public WriteHistory writeHistory() {
+        return writeHistory;
     }
 
     /** Observes the server once and acts on the result. Failures are retried by the next call. */
@@ -185,9 +182,7 @@ public final class PostgresSupervisor implements AutoCloseable {
             } else if (positionUnknownSince.isEmpty()) {
                 positionUnknownSince = OptionalLong.of(nanoClock.getAsLong());
             }
-            if (observed.filter(this::hasReceivedWal).isPresent()) {
-                lastWalReceivedAt = Optional.of(uptime.get().truncatedTo(ChronoUnit.MILLIS));
-            }
+            updateWriteHistory(record, observed, replies);
             lastKnownLsn = observed.flatMap(ServerObservation::lastKnownLsn).or(() -> lastKnownLsn);
             publish(status(startedAt, record, idle, running, observed, replies));
             repair(record, idle, running, observed);
@@ -212,11 +207,18 @@ public final class PostgresSupervisor implements AutoCloseable {
         }
     }
 
-    private boolean hasReceivedWal(ServerObservation next) {
-        return next.inRecovery()
-                && status.observation()
-                        .filter(last -> last.isStreaming() && !last.flushed().equals(next.flushed()))
-                        .isPresent();
+    private void updateWriteHistory(AgentRecord record, Optional<ServerObservation> observed, StandbyReplies replies) {
+        Optional<Lsn> received =
+                status.observation().filter(ServerObservation::isStreaming).flatMap(ServerObservation::flushed);
+        if (received.isPresent()
+                && observed.filter(next -> next.inRecovery() && !next.flushed().equals(received))
+                        .isPresent()) {
+            writeHistory.recordWalReceived();
+        }
+        writeHistory.recordQuorumSilence(observed.filter(next -> !next.inRecovery() && record.servesAsPrimary())
+                .flatMap(_ -> record.syncQuorum())
+                .flatMap(quorum -> lastQuorumReplyAt(quorum, replies))
+                .map(at -> Duration.ofNanos(nanoClock.getAsLong() - at)));
     }
 
     private void publish(ServerStatus next) {

@@ -25,8 +25,7 @@ import java.util.Optional;
  * @param subscriptions names of the enabled logical replication subscriptions
  * @param replicationSlots persistent replication slots of the server, sorted by name. Absent, rather than empty, if
  *     they could not be read.
- * @param lastWalReceivedAt uptime of the agent when it last saw the server receive WAL as a standby. Absent if it never
- *     has.
+ * @param writeEvidence what the agent has seen of the ability to commit
  */
 @RecordBuilder
 public record NodeConditions(
@@ -40,7 +39,7 @@ public record NodeConditions(
         Duration positionUnknownFor,
         List<String> subscriptions,
         Optional<List<ReplicationSlot>> replicationSlots,
-        Optional<Duration> lastWalReceivedAt)
+        WriteEvidence writeEvidence)
         implements NodeConditionsBuilder.With {
 
     public static final NodeConditions NONE = NodeConditionsBuilder.builder()
@@ -49,12 +48,14 @@ public record NodeConditions(
             .problems(List.of())
             .positionUnknownFor(Duration.ZERO)
             .subscriptions(List.of())
+            .writeEvidence(WriteEvidence.NONE)
             .build();
 
     public NodeConditions {
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);
         logicalSlots = List.copyOf(requireNonNullElse(logicalSlots, List.of()));
         positionUnknownFor = requireNonNullElse(positionUnknownFor, Duration.ZERO);
+        writeEvidence = requireNonNullElse(writeEvidence, WriteEvidence.NONE);
         subscriptions = List.copyOf(requireNonNullElse(subscriptions, List.of()));
         problems = List.copyOf(requireNonNullElse(problems, List.of()));
         replicationSlots = replicationSlots.map(List::copyOf);

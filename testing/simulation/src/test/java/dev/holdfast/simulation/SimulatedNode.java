@@ -14,6 +14,7 @@ import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.postgres.WriteEvidence;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState.TimelineStart;
 import dev.holdfast.model.replication.Promotable;
@@ -232,7 +233,7 @@ final class SimulatedNode {
                                                 : Duration.ofMillis(clock() - Math.max(agentStartedAt, stoppedAt)),
                                         List.of(),
                                         Optional.empty(),
-                                        Optional.empty())
+                                        WriteEvidence.NONE)
                                 .withLogicalSlots(slots(isPrimary).stream()
                                         .map(ReplicationSlot::name)
                                         .toList())

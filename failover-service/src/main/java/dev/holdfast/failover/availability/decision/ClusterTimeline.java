@@ -56,18 +56,8 @@ public abstract sealed class ClusterTimeline permits WriteTimeline, RequestTimel
                 .uncertainty(stored.endBy(firstSeenAt).uncertainty().plus(own.uncertainty()))
                 .failedRequests(stored.failedRequests() + own.failedRequests())
                 .build();
-        replaceFirstChange(joined, List.of());
-    }
-
-    final Incident firstChange() {
-        return changed.getFirst();
-    }
-
-    /** @param earlier measurements that precede all others */
-    final void replaceFirstChange(Incident incident, List<Rollup> earlier) {
-        Incident replaced = changed.set(0, incident);
-        latest = latest.map(last -> last.equals(replaced) ? incident : last);
-        measurements.addAll(0, earlier);
+        changed.set(0, joined);
+        latest = latest.map(last -> last.equals(own) ? joined : last);
     }
 
     /** Ends an outage that a former observer has stored as ongoing after this timeline had resumed. */

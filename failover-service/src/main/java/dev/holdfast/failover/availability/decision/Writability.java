@@ -5,6 +5,7 @@ import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
 import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
+import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
@@ -16,6 +17,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,19 +29,32 @@ import java.util.stream.Collectors;
  * @param at when the evidence was produced, on the store's clock
  * @param cause why the cluster is not writable; otherwise empty
  * @param unconfirmed the LSN that the synchronous standbys have confirmed, if the primary has flushed more
- * @param lastReplicatedAt when a standby last received WAL, if the cluster is not writable and an agent knows
+ * @param past what the agents remember
  */
-public record Writability(
-        State state, Instant at, String cause, Optional<Lsn> unconfirmed, Optional<Instant> lastReplicatedAt) {
+public record Writability(State state, Instant at, String cause, Optional<Lsn> unconfirmed, Past past) {
 
     /** Standbys keep a broken connection for several seconds, so they vouch for a primary only after this time. */
     static final Duration DETECTION_TIME = Duration.ofSeconds(10);
 
     public enum State {
         WRITABLE,
+        /** Some writes fail and others succeed, until all that need room do. */
+        FAILING,
         UNWRITABLE,
         UNKNOWN
     }
+
+    /**
+     * Evidence of outages that the control plane may have missed. It is at most {@link Incident#MAX_GAP} old.
+     *
+     * @param lastReplicatedAt when a standby last received WAL; empty unless the cluster is unwritable
+     * @param quorumLoss when the primary last lacked replies from its synchronous standbys
+     */
+    record Past(Optional<Instant> lastReplicatedAt, Optional<Period> quorumLoss) {
+        static final Past NONE = new Past(Optional.empty(), Optional.empty());
+    }
+
+    record Period(Instant from, Instant until) {}
 
     /** Assesses the cluster. The result is {@code WRITABLE} only on evidence. */
     public static Writability of(FailoverSnapshot snapshot, ClusterSnapshot cluster) {
@@ -48,21 +63,32 @@ public record Writability(
         Writability sample = latest.filter(report -> !report.freshness().overdue())
                 .map(report -> ofReport(conditions, cluster, report))
                 .orElseGet(() -> withoutReport(conditions, cluster, latest));
-        return sample.state == State.UNWRITABLE ? sample.withLastReplicatedAt(lastReplicatedAt(snapshot)) : sample;
-    }
-
-    private static Optional<Instant> lastReplicatedAt(FailoverSnapshot snapshot) {
-        return snapshot.reports().values().stream()
-                .flatMap(report -> report.conditions().lastWalReceivedAt().stream()
-                        .map(uptime -> snapshot.now()
-                                .minus(report.age())
-                                .minus(report.clock().reading())
-                                .plus(uptime)))
+        Instant oldest = snapshot.now().minus(Incident.MAX_GAP);
+        Optional<Instant> lastReplicatedAt = snapshot.reports().values().stream()
+                .filter(_ -> sample.state == State.UNWRITABLE)
+                .flatMap(report -> report.conditions().writeEvidence().lastWalReceivedAt().stream()
+                        .map(uptime -> toInstant(uptime, report, snapshot)))
                 .max(Comparator.naturalOrder());
+        Optional<Period> quorumLoss = latest.flatMap(report -> report.conditions()
+                .writeEvidence()
+                .lastQuorumLoss()
+                .map(loss -> new Period(
+                        toInstant(loss.from(), report, snapshot), toInstant(loss.until(), report, snapshot))));
+        return sample.with(new Past(
+                lastReplicatedAt.filter(oldest::isBefore),
+                quorumLoss.filter(loss -> loss.until().isAfter(oldest))));
     }
 
-    Writability withLastReplicatedAt(Optional<Instant> time) {
-        return new Writability(state, at, cause, unconfirmed, time);
+    private static Instant toInstant(Duration uptime, NodeObservation report, FailoverSnapshot snapshot) {
+        return snapshot.now()
+                .minus(report.age())
+                .minus(report.clock().reading())
+                .plus(uptime)
+                .truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    Writability with(Past other) {
+        return new Writability(state, at, cause, unconfirmed, other);
     }
 
     private static Writability ofReport(
@@ -75,6 +101,9 @@ public record Writability(
         }
         if (!report.isPrimary() || stalled.isPresent()) {
             return unwritable(at, describePrimary(conditions, cluster, Optional.of(report), true));
+        }
+        if (report.conditions().writeEvidence().diskFull()) {
+            return failing(at, "The disk of the primary " + report.node() + " was full.");
         }
         if (report.sender().isEmpty()) {
             // The primary is changing its settings.
@@ -173,14 +202,18 @@ public record Writability(
     }
 
     static Writability writable(Instant at, Optional<Lsn> unconfirmed) {
-        return new Writability(State.WRITABLE, at, "", unconfirmed, Optional.empty());
+        return new Writability(State.WRITABLE, at, "", unconfirmed, Past.NONE);
     }
 
     static Writability unwritable(Instant at, String cause) {
-        return new Writability(State.UNWRITABLE, at, cause, Optional.empty(), Optional.empty());
+        return new Writability(State.UNWRITABLE, at, cause, Optional.empty(), Past.NONE);
+    }
+
+    static Writability failing(Instant at, String cause) {
+        return new Writability(State.FAILING, at, cause, Optional.empty(), Past.NONE);
     }
 
     static Writability unknown(Instant at) {
-        return new Writability(State.UNKNOWN, at, "", Optional.empty(), Optional.empty());
+        return new Writability(State.UNKNOWN, at, "", Optional.empty(), Past.NONE);
     }
 }

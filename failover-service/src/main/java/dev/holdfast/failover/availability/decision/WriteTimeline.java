@@ -26,10 +26,14 @@ public final class WriteTimeline extends ClusterTimeline {
     /** Longer than a healthy standby takes to confirm WAL, and than WAL pauses while clients write. */
     private static final Duration MAX_WAL_DELAY = Duration.ofSeconds(1);
 
-    private static final String UNOBSERVED_START = " The outage may have begun before it was first observed.";
-    private static final String ESTIMATED_START = " The start is estimated from the last WAL that a standby received.";
+    private static final String UNCONFIRMED = "Commits waited, because no synchronous standby confirmed them.";
 
-    /** The time up to which the state is accounted for. */
+    private record Held(Instant now, Writability sample) {}
+
+    /** The samples that wait for {@link #begin}. */
+    private final List<Held> held = new ArrayList<>();
+
+    /** The time up to which the state is accounted for, by this timeline or an earlier one. */
     private Instant cursor = Instant.EPOCH;
 
     private Instant sampledAt = Instant.EPOCH;
@@ -39,27 +43,35 @@ public final class WriteTimeline extends ClusterTimeline {
     /** Whether evidence has been missing at any time since {@link #cursor}. */
     private boolean hasGap = true;
 
+    /** Why some writes have been failing since {@link #cursor}. */
+    private Optional<String> failing = Optional.empty();
+
     private Optional<Lsn> unconfirmed = Optional.empty();
     private Instant reportedAt = Instant.EPOCH;
-
-    private Optional<Instant> replicatedBeforeFirstSample = Optional.empty();
 
     public WriteTimeline(ClusterId cluster) {
         super(cluster);
     }
 
-    /** Adds a sample that was taken at {@code now}. Returns whether an outage has started or ended. */
+    /** Adds a sample that was taken at {@code now}. Returns whether an outage has started or ended, or may have. */
     public boolean add(Instant now, Writability sample) {
+        if (cursor.equals(Instant.EPOCH) && (awaitsBegin() || !sample.past().equals(Writability.Past.NONE))) {
+            held.add(new Held(now, sample));
+            return held.size() == 1;
+        }
         if (Duration.between(sampledAt, now).abs().compareTo(MAX_SAMPLE_GAP) > 0) {
             hasGap = true;
+            failing = Optional.empty();
             cursor = cursor.isAfter(now) ? now : cursor;
         }
         sampledAt = now;
         boolean wasDown = ongoing().isPresent();
+        sample.past().quorumLoss().filter(_ -> !wasSuspended).ifPresent(this::addMissedOutage);
         Instant at = sample.at().truncatedTo(ChronoUnit.MILLIS);
         switch (sample.state()) {
             case UNKNOWN -> hasGap = true;
-            case UNWRITABLE -> onUnwritable(at.isBefore(cursor) ? cursor : at, sample);
+            case FAILING -> onFailing(latestOf(at, cursor), sample);
+            case UNWRITABLE -> onUnwritable(latestOf(at, cursor), sample);
             case WRITABLE -> {
                 if (at.isAfter(cursor)) {
                     onPrimaryRunning(at, sample);
@@ -69,45 +81,54 @@ public final class WriteTimeline extends ClusterTimeline {
         return wasDown != ongoing().isPresent();
     }
 
+    /** Returns whether the first sample has evidence about the past, of which an earlier observer may have stored a part. */
+    public boolean awaitsBegin() {
+        return !held.isEmpty();
+    }
+
+    /**
+     * Processes the samples of a timeline that {@link #awaitsBegin}.
+     *
+     * @param observedUntil the end of the last stored measurement; without one, the past is ignored
+     */
+    public void begin(Optional<Instant> observedUntil) {
+        List<Held> samples = List.copyOf(held);
+        held.clear();
+        cursor = observedUntil.orElse(samples.getFirst().now()).truncatedTo(ChronoUnit.MILLIS);
+        samples.forEach(each -> add(
+                each.now(),
+                observedUntil.isPresent() ? each.sample() : each.sample().with(Writability.Past.NONE)));
+    }
+
     @Override
     public boolean suspend() {
         wasSuspended = true;
         return super.suspend();
     }
 
-    /** Returns when a standby last received WAL, if the timeline began during an outage and {@link #backdate} applies. */
-    public Optional<Instant> lastReplicatedBeforeFirstSample() {
-        return replicatedBeforeFirstSample;
+    /** Adds the part of an outage that lies in time without evidence. */
+    private void addMissedOutage(Writability.Period outage) {
+        if (!outage.until().isAfter(cursor.plus(MAX_WAL_DELAY))
+                || (ongoing().isPresent() && outage.from().isAfter(cursor))) {
+            return;
+        }
+        cursor = latestOf(outage.from(), cursor);
+        Incident incident = ongoing().orElseGet(() -> startIncident(cursor, MAX_WAL_DELAY, UNCONFIRMED));
+        account(outage.until(), false);
+        // The same incident is reopened if the sample shows that the outage goes on.
+        update(incident.withUntil(cursor).withOngoing(false));
+        advance(cursor, false);
+        hasGap = true;
     }
 
-    /**
-     * Moves the start of the outage in which the timeline began to when WAL stopped reaching the standbys. Call it before
-     * {@link #resume} and the first {@link #drain}.
-     *
-     * @param observedUntil the end of the last measurement that an earlier observer stored
-     */
-    public void backdate(Instant observedUntil) {
-        Incident first = firstChange();
-        estimateStart(replicatedBeforeFirstSample, observedUntil, first.startedAt())
-                .ifPresent(start -> replaceFirstChange(
-                        Incident.start(
-                                        cluster(),
-                                        start,
-                                        first.uncertainty().plus(Duration.between(start, first.startedAt())),
-                                        first.cause().replace(UNOBSERVED_START, ESTIMATED_START))
-                                .withUntil(first.until())
-                                .withOngoing(first.ongoing()),
-                        measure(start, first.startedAt(), false)));
-        replicatedBeforeFirstSample = Optional.empty();
-    }
-
-    /** WAL that stopped well before the last observation shows only that the cluster was idle. */
-    private static Optional<Instant> estimateStart(
-            Optional<Instant> replicatedAt, Instant observedUntil, Instant seenAt) {
-        return replicatedAt
-                .filter(at -> at.isAfter(observedUntil.minus(MAX_WAL_DELAY)))
-                .map(at -> at.isAfter(observedUntil) ? at.truncatedTo(ChronoUnit.MILLIS) : observedUntil)
-                .filter(at -> at.isBefore(seenAt) && !at.plus(Incident.MAX_GAP).isBefore(seenAt));
+    /** Writes that keep failing are an outage. */
+    private void onFailing(Instant at, Writability sample) {
+        if (!wasWritable || at.isAfter(cursor.plus(Writability.DETECTION_TIME))) {
+            onUnwritable(at, sample);
+        } else {
+            failing = Optional.of(sample.cause());
+            hasGap = true;
+        }
     }
 
     /** A standby that is frozen or cut off stays connected for some seconds, but confirms nothing. */
@@ -117,8 +138,7 @@ public final class WriteTimeline extends ClusterTimeline {
             reportedAt = at;
             onWritable(at);
         } else if (at.isAfter(reportedAt.plus(MAX_WAL_DELAY))) {
-            onUnwritable(
-                    at, Writability.unwritable(at, "Commits waited, because no synchronous standby confirmed them."));
+            onUnwritable(at, Writability.unwritable(at, UNCONFIRMED));
         }
     }
 
@@ -144,59 +164,63 @@ public final class WriteTimeline extends ClusterTimeline {
                             : incident.withUncertainty(incident.uncertainty().plus(elapsed)))
                     .ifPresent(this::update);
         }
-        if (ongoing().isEmpty()) {
-            // WAL also stops when a cluster is hibernated.
-            Optional<Instant> replicatedAt = sample.lastReplicatedAt().filter(_ -> !wasSuspended);
-            if (wasWritable && isDetection) {
-                Duration delay = (elapsed.compareTo(REPORT_INTERVAL) < 0 ? elapsed : REPORT_INTERVAL).dividedBy(2);
-                account(cursor.plusMillis(delay.toMillis()), true);
-                startIncident(cursor, elapsed.minus(delay), sample.cause());
-            } else if (!hasEvidence()) {
-                replicatedBeforeFirstSample = replicatedAt;
-                startIncident(at, Duration.ZERO, sample.cause() + UNOBSERVED_START);
-            } else {
-                Optional<Instant> start = estimateStart(replicatedAt, cursor, at);
-                start.ifPresent(from -> measure(from, at, false).forEach(this::add));
-                startIncident(
-                        start.orElse(at),
-                        wasWritable ? elapsed : Duration.ZERO,
-                        sample.cause() + (start.isPresent() ? ESTIMATED_START : UNOBSERVED_START));
-                cursor = at;
-            }
+        boolean isNew = ongoing().isEmpty();
+        if (isNew) {
+            startOutage(at, sample, isDetection);
         }
-        if (isDetection) {
+        if (isNew || isDetection) {
             account(at, false);
         }
         update(ongoing().orElseThrow().withUntil(at));
         advance(at, false);
     }
 
+    /** Estimates the start of an outage that is first seen at this time, and moves the cursor there. */
+    private void startOutage(Instant at, Writability sample, boolean isDetection) {
+        Duration elapsed = Duration.between(cursor, at);
+        if (failing.isPresent()) {
+            cursor = cursor.plusMillis(elapsed.toMillis() / 2);
+            startIncident(cursor, elapsed.dividedBy(2), failing.get());
+        } else if (wasWritable && isDetection) {
+            Duration delay = (elapsed.compareTo(REPORT_INTERVAL) < 0 ? elapsed : REPORT_INTERVAL).dividedBy(2);
+            account(cursor.plusMillis(delay.toMillis()), true);
+            startIncident(cursor, elapsed.minus(delay), sample.cause());
+        } else {
+            // WAL that stopped well before the last observation shows only that the cluster was idle.
+            Optional<Instant> replicatedAt = sample.past()
+                    .lastReplicatedAt()
+                    .filter(time -> !wasSuspended && time.isAfter(cursor.minus(MAX_WAL_DELAY)) && time.isBefore(at));
+            cursor = latestOf(replicatedAt.orElse(at), cursor);
+            startIncident(
+                    cursor,
+                    wasWritable ? elapsed : Duration.between(cursor, at),
+                    sample.cause()
+                            + (replicatedAt.isPresent()
+                                    ? " The start is estimated from the last WAL that a standby received."
+                                    : " The outage may have begun before it was first observed."));
+        }
+    }
+
+    private static Instant latestOf(Instant first, Instant second) {
+        return first.isAfter(second) ? first : second;
+    }
+
     private void advance(Instant at, boolean writable) {
         cursor = at;
         wasWritable = writable;
         wasSuspended = false;
+        failing = Optional.empty();
         hasGap = false;
     }
 
-    /** Counts the time from the cursor to {@code end}. */
+    /** Counts the time from the cursor to {@code end}, split at whole minutes. */
     private void account(Instant end, boolean writable) {
-        if (cursor.isBefore(end)) {
-            measure(cursor, end, writable).forEach(this::add);
-            cursor = end;
-        }
-    }
-
-    /** Splits an interval at whole minutes. */
-    private List<Rollup> measure(Instant start, Instant end, boolean writable) {
-        List<Rollup> parts = new ArrayList<>();
-        Instant from = start;
-        while (from.isBefore(end)) {
-            Instant nextMinute = Rollup.Resolution.MINUTE.startOf(from).plus(Rollup.Resolution.MINUTE.length());
+        while (cursor.isBefore(end)) {
+            Instant nextMinute = Rollup.Resolution.MINUTE.startOf(cursor).plus(Rollup.Resolution.MINUTE.length());
             Instant until = end.isBefore(nextMinute) ? end : nextMinute;
-            long millis = Duration.between(from, until).toMillis();
-            parts.add(new Rollup(cluster(), from, until, writable ? millis : 0, writable ? 0 : millis, millis));
-            from = until;
+            long millis = Duration.between(cursor, until).toMillis();
+            add(new Rollup(cluster(), cursor, until, writable ? millis : 0, writable ? 0 : millis, millis));
+            cursor = until;
         }
-        return parts;
     }
 }

@@ -36,6 +36,16 @@ class WriteTimelineTest {
         return Writability.unwritable(at, "It crashed.");
     }
 
+    private static Writability downSince(Instant at, long lastWal) {
+        return down(at).with(new Writability.Past(Optional.of(START.plusMillis(lastWal)), Optional.empty()));
+    }
+
+    private static Writability upAfterQuorumLoss(Instant at, long from, long until) {
+        return up(at).with(new Writability.Past(
+                Optional.empty(),
+                Optional.of(new Writability.Period(START.plusMillis(from), START.plusMillis(until)))));
+    }
+
     private static long sum(ClusterTimeline.Changes changes, ToLongFunction<Rollup> field) {
         return changes.measurements().stream().mapToLong(field).sum();
     }
@@ -134,14 +144,13 @@ class WriteTimelineTest {
     @CsvSource({
         "5000,    0,       6125", // Clients wrote until the outage.
         "5000,    5500,    5625", // Stored time is not counted again.
-        "-30000,  0,       1125", // The cluster was idle.
-        "-400000, -500000, 1125" // Too long ago.
+        "-30000,  0,       1125" // The cluster was idle.
     })
     void datesAnOutageThatBeganBeforeATakeoverFromTheLastWal(long replicatedAt, long observedUntil, long expected) {
-        sample(10_000, 11_000, at -> down(at).withLastReplicatedAt(Optional.of(START.plusMillis(replicatedAt))));
+        sample(10_000, 11_000, at -> downSince(at, replicatedAt));
         sample(11_250, 12_000, WriteTimelineTest::up);
 
-        timeline.backdate(START.plusMillis(observedUntil));
+        timeline.begin(Optional.of(START.plusMillis(observedUntil)));
 
         ClusterTimeline.Changes changes = timeline.drain();
         assertThat(changes.incidents()).extracting(Incident::duration).containsExactly(Duration.ofMillis(expected));
@@ -152,7 +161,7 @@ class WriteTimelineTest {
     @Test
     void datesAnOutageThatBeganWhileNothingWasSampledFromTheLastWal() {
         sample(0, 1000, WriteTimelineTest::up);
-        sample(30_000, 31_000, at -> down(at).withLastReplicatedAt(Optional.of(START.plusSeconds(20))));
+        sample(30_000, 31_000, at -> downSince(at, 20_000));
 
         ClusterTimeline.Changes changes = timeline.drain();
         assertThat(changes.incidents()).extracting(Incident::startedAt).containsExactly(START.plusSeconds(20));
@@ -164,8 +173,46 @@ class WriteTimelineTest {
     void doesNotCountHibernationAsPartOfAnOutage() {
         sample(0, 1000, WriteTimelineTest::up);
         timeline.suspend();
-        sample(30_000, 31_000, at -> down(at).withLastReplicatedAt(Optional.of(START.plusSeconds(2))));
+        sample(30_000, 31_000, at -> downSince(at, 2000));
 
         assertThat(sum(timeline.drain(), Rollup::bad)).isEqualTo(1000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 6000", "4000, 4000", "9000, 0"})
+    void addsAnOutageThatOnlyThePrimarySawUnlessItIsStored(long observedUntil, long expected) {
+        sample(10_000, 12_000, at -> upAfterQuorumLoss(at, 2000, 8000));
+
+        timeline.begin(Optional.of(START.plusMillis(observedUntil)));
+
+        ClusterTimeline.Changes changes = timeline.drain();
+        assertThat(changes.incidents())
+                .hasSize(expected > 0 ? 1 : 0)
+                .allMatch(incident -> !incident.ongoing() && incident.duration().toMillis() == expected);
+        assertThat(sum(changes, Rollup::bad)).isEqualTo(expected);
+        assertThat(sum(changes, Rollup::good)).isEqualTo(2000);
+    }
+
+    @Test
+    void datesAnOutageFromTheMiddleOfTheTimeInWhichSomeWritesFailed() {
+        sample(0, 1000, WriteTimelineTest::up);
+        sample(1250, 8750, at -> Writability.failing(at, "The disk was full."));
+        sample(9000, 10_000, WriteTimelineTest::down);
+
+        ClusterTimeline.Changes changes = timeline.drain();
+        assertThat(changes.incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.startedAt()).isEqualTo(START.plusSeconds(5));
+            assertThat(incident.uncertainty()).hasSeconds(4);
+            assertThat(incident.cause()).isEqualTo("The disk was full.");
+        });
+        assertThat(sum(changes, Rollup::good)).isEqualTo(1000);
+    }
+
+    @Test
+    void reportsADiskThatStaysFull() {
+        sample(0, 1000, WriteTimelineTest::up);
+        sample(1250, 60_000, at -> Writability.failing(at, "The disk was full."));
+
+        assertThat(timeline.drain().incidents()).singleElement().matches(Incident::ongoing);
     }
 }

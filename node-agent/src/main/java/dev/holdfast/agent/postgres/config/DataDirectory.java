@@ -52,6 +52,9 @@ public final class DataDirectory {
     /** Base backups omit files with this prefix. */
     private static final String STORAGE_PROBE = "pgsql_tmp.holdfast.probe";
 
+    /** PostgreSQL extends a table by up to 64 pages at once. */
+    private static final long MIN_FREE_BYTES = 64 * 8192;
+
     /** Stored in the data directory, so that it goes when the data is replaced. Base backups omit it. */
     private static final String AHEAD = "pgsql_tmp.holdfast.ahead";
 
@@ -254,6 +257,11 @@ public final class DataDirectory {
                     return capacity > 0 ? Stream.of((int) Math.ceil(100 * used / capacity)) : Stream.empty();
                 })
                 .max(Comparator.naturalOrder());
+    }
+
+    /** Returns whether the data's file system lacks room for a table to grow; false if unknown. */
+    public boolean isDiskFull() {
+        return path.toFile().getTotalSpace() > 0 && path.toFile().getUsableSpace() < MIN_FREE_BYTES;
     }
 
     private void writePasswordFile(String desired) throws IOException {

@@ -90,6 +90,7 @@ public final class PostgresEngine {
     private final DurabilityAudit audit;
     private final FailoverPrerequisites prerequisites;
     private volatile Optional<Integer> diskUsedPercent = Optional.empty();
+    private volatile boolean isDiskFull;
     private volatile Optional<InitdbError> initdbError = Optional.empty();
 
     private record InitdbError(InitdbOptions options, String message) {}
@@ -538,6 +539,12 @@ public final class PostgresEngine {
     /** Measures the disk usage, also of a stopped server. Blocks for as long as storage does. Safe at any time. */
     public void measureDiskUsage() {
         diskUsedPercent = local.dataDirectory().diskUsedPercent();
+        isDiskFull = local.dataDirectory().isDiskFull();
+    }
+
+    /** Returns whether the last {@link #measureDiskUsage} found no room for tables to grow. */
+    public boolean isDiskFull() {
+        return isDiskFull;
     }
 
     /** Returns the result of the last {@link #measureDiskUsage}, without blocking. */
