@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +13,7 @@ import java.util.Map;
  * The packaged programs of one commit.
  *
  * @param home the root of the source tree
- * @param scopes the token scopes that together allow every request
+ * @param scopes the token scopes for the requests of a benchmark and of the control services
  * @param formerNames the API names that differ in this commit, by their current name
  */
 public record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
@@ -30,7 +29,7 @@ public record Build(Path home, List<String> scopes, Map<String, String> formerNa
     }
 
     private static Build withCurrentApi(Path home) {
-        return new Build(home, Arrays.stream(Scope.values()).map(Scope::name).toList(), Map.of());
+        return new Build(home, List.of(Scope.ADMIN.name(), Scope.SERVICE.name()), Map.of());
     }
 
     /** Builds the commit in a subdirectory of {@code cache}, unless an earlier run has done so. */

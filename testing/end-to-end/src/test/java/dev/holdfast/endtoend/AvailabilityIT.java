@@ -87,21 +87,8 @@ class AvailabilityIT {
     void recordsAnOutageWithoutAFailoverAndAlertsOnTheBurnRate() throws Throwable {
         control.patch(
                 DatabaseControl.CLUSTER, "{\"availability\": {\"target\": 99.99}, \"labels\": {\"team\": \"shop\"}}");
-        String primary = database.primaryNode();
-        List<DatabaseNode> standbys = Stream.of("db-1", "db-2", "db-3")
-                .filter(node -> !node.equals(primary))
-                .map(quickstart::databaseNode)
-                .toList();
 
-        Outage outage = measureWrites("frozen standbys", () -> {
-            for (DatabaseNode standby : standbys) {
-                standby.freeze();
-            }
-            TimeUnit.SECONDS.sleep(12);
-            for (DatabaseNode standby : standbys) {
-                standby.thaw();
-            }
-        });
+        Outage outage = measureWrites("frozen standbys", () -> freeze(standbys(), Duration.ofSeconds(12)));
 
         assertThat(outage.incidents()).hasSize(1);
         assertThat(outage.reported())
@@ -109,14 +96,31 @@ class AvailabilityIT {
         assertThat(new HoldfastCommand(quickstart)
                         .run("postmortem "
                                 + outage.incidents().getFirst().path("id").asString()))
-                .contains("Commits waited for a synchronous standby", "| Failovers | None |", "check failed");
+                .contains("Commits waited for a synchronous standby: db-", "| Failovers | None |", "check failed");
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(control.get("/api/v1/alerts?rule=ERROR_BUDGET_FAST_BURN")
                                 .at("/items/0/clusterLabels/team")
                                 .asString(""))
                         .isEqualTo("shop"));
         assertThat(new HoldfastCommand(quickstart).run("status db"))
-                .containsPattern("Availability: \\d+\\.\\d{3}% in 30 days, objective 99.99%, -\\d+% of");
+                .containsPattern("Availability: \\d+\\.\\d{3}% in 30 days, objective 99.99%, error budget exhausted");
+    }
+
+    @Test
+    void recordsAnOutageThatEndedWhileTheControlPlaneWasDown() throws Throwable {
+        Outage outage = measureWrites("frozen control plane", () -> {
+            List<DatabaseNode> standbys = standbys();
+            quickstart.freeze("services");
+            try {
+                freeze(standbys, Duration.ofSeconds(4));
+                TimeUnit.SECONDS.sleep(2);
+            } finally {
+                quickstart.thaw("services");
+            }
+        });
+
+        assertThat(outage.incidents()).hasSize(1);
+        assertThat(outage.reported()).isCloseTo(Duration.ofSeconds(4), Duration.ofSeconds(1));
     }
 
     @Test
@@ -148,6 +152,24 @@ class AvailabilityIT {
         assertThat(incidents("sample").getFirst().path("cause").asString()).contains("connection refused");
         System.out.println("HTTP: measured " + measured.toMillis() + " ms, reported " + incidents("sample"));
         assertThat(new Outage(measured, incidents("sample")).reported()).isCloseTo(measured, measured.dividedBy(10));
+    }
+
+    private List<DatabaseNode> standbys() throws IOException, InterruptedException {
+        String primary = database.primaryNode();
+        return Stream.of("db-1", "db-2", "db-3")
+                .filter(node -> !node.equals(primary))
+                .map(quickstart::databaseNode)
+                .toList();
+    }
+
+    private static void freeze(List<DatabaseNode> nodes, Duration duration) throws IOException, InterruptedException {
+        for (DatabaseNode node : nodes) {
+            node.freeze();
+        }
+        Thread.sleep(duration);
+        for (DatabaseNode node : nodes) {
+            node.thaw();
+        }
     }
 
     private Outage measureWrites(String name, Executable fault) throws Throwable {

@@ -38,8 +38,6 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
 
     public enum State {
         WRITABLE,
-        /** Some writes fail and others succeed, until all that need room do. */
-        FAILING,
         UNWRITABLE,
         UNKNOWN
     }
@@ -103,7 +101,7 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
             return unwritable(at, describePrimary(conditions, cluster, Optional.of(report), true));
         }
         if (report.conditions().writeEvidence().diskFull()) {
-            return failing(at, "The disk of the primary " + report.node() + " was full.");
+            return unwritable(at, "The disk of the primary " + report.node() + " was full.");
         }
         if (report.sender().isEmpty()) {
             // The primary is changing its settings.
@@ -207,10 +205,6 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
 
     static Writability unwritable(Instant at, String cause) {
         return new Writability(State.UNWRITABLE, at, cause, Optional.empty(), Past.NONE);
-    }
-
-    static Writability failing(Instant at, String cause) {
-        return new Writability(State.FAILING, at, cause, Optional.empty(), Past.NONE);
     }
 
     static Writability unknown(Instant at) {

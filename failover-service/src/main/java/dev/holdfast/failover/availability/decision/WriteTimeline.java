@@ -26,7 +26,7 @@ public final class WriteTimeline extends ClusterTimeline {
     /** Longer than a healthy standby takes to confirm WAL, and than WAL pauses while clients write. */
     private static final Duration MAX_WAL_DELAY = Duration.ofSeconds(1);
 
-    private static final String UNCONFIRMED = "Commits waited, because no synchronous standby confirmed them.";
+    private static final String UNCONFIRMED = "Commits waited for a synchronous standby to confirm them.";
 
     private record Held(Instant now, Writability sample) {}
 
@@ -43,9 +43,6 @@ public final class WriteTimeline extends ClusterTimeline {
     /** Whether evidence has been missing at any time since {@link #cursor}. */
     private boolean hasGap = true;
 
-    /** Why some writes have been failing since {@link #cursor}. */
-    private Optional<String> failing = Optional.empty();
-
     private Optional<Lsn> unconfirmed = Optional.empty();
     private Instant reportedAt = Instant.EPOCH;
 
@@ -61,7 +58,6 @@ public final class WriteTimeline extends ClusterTimeline {
         }
         if (Duration.between(sampledAt, now).abs().compareTo(MAX_SAMPLE_GAP) > 0) {
             hasGap = true;
-            failing = Optional.empty();
             cursor = cursor.isAfter(now) ? now : cursor;
         }
         sampledAt = now;
@@ -70,7 +66,6 @@ public final class WriteTimeline extends ClusterTimeline {
         Instant at = sample.at().truncatedTo(ChronoUnit.MILLIS);
         switch (sample.state()) {
             case UNKNOWN -> hasGap = true;
-            case FAILING -> onFailing(latestOf(at, cursor), sample);
             case UNWRITABLE -> onUnwritable(latestOf(at, cursor), sample);
             case WRITABLE -> {
                 if (at.isAfter(cursor)) {
@@ -89,15 +84,16 @@ public final class WriteTimeline extends ClusterTimeline {
     /**
      * Processes the samples of a timeline that {@link #awaitsBegin}.
      *
-     * @param observedUntil the end of the last stored measurement; without one, the past is ignored
+     * @param observedUntil the end of the last stored measurement; empty if there is none
      */
     public void begin(Optional<Instant> observedUntil) {
         List<Held> samples = List.copyOf(held);
         held.clear();
-        cursor = observedUntil.orElse(samples.getFirst().now()).truncatedTo(ChronoUnit.MILLIS);
-        samples.forEach(each -> add(
-                each.now(),
-                observedUntil.isPresent() ? each.sample() : each.sample().with(Writability.Past.NONE)));
+        Held first = samples.getFirst();
+        cursor = observedUntil
+                .or(() -> first.sample().past().quorumLoss().map(Writability.Period::from))
+                .orElse(first.now().truncatedTo(ChronoUnit.MILLIS));
+        samples.forEach(each -> add(each.now(), each.sample()));
     }
 
     @Override
@@ -119,16 +115,6 @@ public final class WriteTimeline extends ClusterTimeline {
         update(incident.withUntil(cursor).withOngoing(false));
         advance(cursor, false);
         hasGap = true;
-    }
-
-    /** Writes that keep failing are an outage. */
-    private void onFailing(Instant at, Writability sample) {
-        if (!wasWritable || at.isAfter(cursor.plus(Writability.DETECTION_TIME))) {
-            onUnwritable(at, sample);
-        } else {
-            failing = Optional.of(sample.cause());
-            hasGap = true;
-        }
     }
 
     /** A standby that is frozen or cut off stays connected for some seconds, but confirms nothing. */
@@ -171,17 +157,16 @@ public final class WriteTimeline extends ClusterTimeline {
         if (isNew || isDetection) {
             account(at, false);
         }
-        update(ongoing().orElseThrow().withUntil(at));
+        Incident incident = ongoing().orElseThrow().withUntil(at);
+        // A later sample can name the standbys at fault.
+        update(incident.cause().equals(UNCONFIRMED) ? incident.withCause(sample.cause()) : incident);
         advance(at, false);
     }
 
     /** Estimates the start of an outage that is first seen at this time, and moves the cursor there. */
     private void startOutage(Instant at, Writability sample, boolean isDetection) {
         Duration elapsed = Duration.between(cursor, at);
-        if (failing.isPresent()) {
-            cursor = cursor.plusMillis(elapsed.toMillis() / 2);
-            startIncident(cursor, elapsed.dividedBy(2), failing.get());
-        } else if (wasWritable && isDetection) {
+        if (wasWritable && isDetection) {
             Duration delay = (elapsed.compareTo(REPORT_INTERVAL) < 0 ? elapsed : REPORT_INTERVAL).dividedBy(2);
             account(cursor.plusMillis(delay.toMillis()), true);
             startIncident(cursor, elapsed.minus(delay), sample.cause());
@@ -209,7 +194,6 @@ public final class WriteTimeline extends ClusterTimeline {
         cursor = at;
         wasWritable = writable;
         wasSuspended = false;
-        failing = Optional.empty();
         hasGap = false;
     }
 

@@ -194,25 +194,11 @@ class WriteTimelineTest {
     }
 
     @Test
-    void datesAnOutageFromTheMiddleOfTheTimeInWhichSomeWritesFailed() {
-        sample(0, 1000, WriteTimelineTest::up);
-        sample(1250, 8750, at -> Writability.failing(at, "The disk was full."));
-        sample(9000, 10_000, WriteTimelineTest::down);
+    void addsAnOutageThatOnlyThePrimarySawToAnEmptyHistory() {
+        sample(10_000, 12_000, at -> upAfterQuorumLoss(at, 2000, 8000));
 
-        ClusterTimeline.Changes changes = timeline.drain();
-        assertThat(changes.incidents()).singleElement().satisfies(incident -> {
-            assertThat(incident.startedAt()).isEqualTo(START.plusSeconds(5));
-            assertThat(incident.uncertainty()).hasSeconds(4);
-            assertThat(incident.cause()).isEqualTo("The disk was full.");
-        });
-        assertThat(sum(changes, Rollup::good)).isEqualTo(1000);
-    }
+        timeline.begin(Optional.empty());
 
-    @Test
-    void reportsADiskThatStaysFull() {
-        sample(0, 1000, WriteTimelineTest::up);
-        sample(1250, 60_000, at -> Writability.failing(at, "The disk was full."));
-
-        assertThat(timeline.drain().incidents()).singleElement().matches(Incident::ongoing);
+        assertThat(timeline.drain().incidents()).extracting(Incident::duration).containsExactly(Duration.ofSeconds(6));
     }
 }

@@ -47,8 +47,9 @@ public final class SiteTraffic implements AutoCloseable {
     /** The socket timeout is longer than any pause, so that a writer receives the response of a resumed server. */
     private static final String URL_OPTIONS = "?sslmode=disable&connectTimeout=2&socketTimeout=30&hostRecheckSeconds=0";
 
+    /** Rows fill a page quickly, so that a full disk stops them at once, as it does a workload with many tables. */
     private static final String INSERT = """
-            INSERT INTO traffic.rows VALUES (?)
+            INSERT INTO traffic.rows VALUES (?, repeat('x', 400))
             RETURNING host(inet_server_addr()), left(pg_walfile_name(pg_current_wal_insert_lsn()), 8)""";
 
     /** Writes 1 MiB of WAL, and no table. */
@@ -135,7 +136,7 @@ public final class SiteTraffic implements AutoCloseable {
                     .next()) {
                 statement.execute(
                         "CREATE ROLE traffic LOGIN PASSWORD " + statement.enquoteLiteral(installation.password())
-                                + "; CREATE SCHEMA AUTHORIZATION traffic CREATE TABLE rows (id text PRIMARY KEY)");
+                                + "; CREATE SCHEMA AUTHORIZATION traffic CREATE TABLE rows (id text PRIMARY KEY, payload text)");
             }
         }
     }
