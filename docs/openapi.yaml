@@ -14100,10 +14100,9 @@ components:
           items:
             $ref: "#/components/schemas/ReplicationSlot"
           description: "Persistent replication slots of the server, sorted by name. Absent, rather than empty, if they could not be read."
-        lastWalReceivedAt:
-          type: "string"
-          example: "500ms"
-          description: "Uptime of the agent when it last saw the server receive WAL as a standby. Absent if it never has."
+        writeEvidence:
+          $ref: "#/components/schemas/WriteEvidence"
+          description: "What the agent has seen of the ability to commit."
       description: "Conditions on a node that health checks do not see, and that affect failover."
     NodeHealthView:
       type: "object"
@@ -19654,3 +19653,29 @@ components:
           maxItems: 10
           description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
       description: "A merge patch of `WebhookSettings`. `null` resets a field."
+    WriteEvidence:
+      type: "object"
+      properties:
+        lastWalReceivedAt:
+          type: "string"
+          example: "500ms"
+          description: "When the server last received WAL as a standby. Absent if it never has."
+        lastQuorumLoss:
+          $ref: "#/components/schemas/WriteEvidenceQuorumLoss"
+          description: "Latest period in which too few synchronous standbys replied to the server as the primary. Absent if there was none."
+        diskFull:
+          type: "boolean"
+          description: "Whether the file system of the data has no room for tables to grow."
+      description: "What an agent has seen of its cluster's ability to commit."
+    WriteEvidenceQuorumLoss:
+      type: "object"
+      properties:
+        from:
+          type: "string"
+          example: "500ms"
+          description: "Time of the last reply before it."
+        until:
+          type: "string"
+          example: "500ms"
+          description: "When replies were last seen to be missing."
+      description: "A period without replies from a synchronous quorum."

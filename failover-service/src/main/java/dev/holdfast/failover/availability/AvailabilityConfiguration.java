@@ -11,9 +11,11 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.AvailabilityHistory;
 import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -44,12 +46,20 @@ class AvailabilityConfiguration {
             HttpClients agentClients,
             ServiceDirectory services,
             ClusterStateReplica replica,
+            ClusterStateStore store,
             AvailabilityHistory history,
             AvailabilityRecorder recorder) {
         Supplier<Map<String, RequestOutcomesApi>> gateways = agentClients.clientsByAddress(
                 RequestOutcomesApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT);
         return runtime.newController(
-                options("availability-requests"), new RequestCollector(gateways, replica::state, history, recorder));
+                options("availability-requests"),
+                new RequestCollector(
+                        gateways,
+                        replica::state,
+                        history,
+                        recorder,
+                        filter -> store.read(
+                                view -> view.journal(filter, Optional.empty(), RequestCollector.MAX_NODES_NAMED))));
     }
 
     @Bean

@@ -10,6 +10,9 @@ import dev.holdfast.model.availability.Rollup;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.client.CallFailures;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -47,12 +51,13 @@ final class RequestCollector implements Reconciler<String> {
     private static final int DELAY_SECONDS = 3;
 
     private static final int MAX_CLOCK_SKEW_SECONDS = 2;
-    private static final int MAX_NODES_NAMED = 3;
+    static final int MAX_NODES_NAMED = 3;
 
     private final Supplier<Map<String, RequestOutcomesApi>> gateways;
     private final Supplier<ClusterState> state;
     private final AvailabilityHistory history;
     private final AvailabilityRecorder recorder;
+    private final Function<JournalFilter, List<JournalEvent>> journal;
 
     /** The first second that has not been collected, for each cluster. */
     private final Map<ClusterId, Long> cursors = new HashMap<>();
@@ -82,11 +87,13 @@ final class RequestCollector implements Reconciler<String> {
             Supplier<Map<String, RequestOutcomesApi>> gateways,
             Supplier<ClusterState> state,
             AvailabilityHistory history,
-            AvailabilityRecorder recorder) {
+            AvailabilityRecorder recorder,
+            Function<JournalFilter, List<JournalEvent>> journal) {
         this.gateways = gateways;
         this.state = state;
         this.history = history;
         this.recorder = recorder;
+        this.journal = journal;
     }
 
     @Override
@@ -192,17 +199,22 @@ final class RequestCollector implements Reconciler<String> {
                 .filter(report -> report.view().global() == global)
                 .flatMap(report -> report.secondsOf(id))
                 .collect(Collectors.toMap(OutcomesInSecond::second, counts -> counts, OutcomesInSecond::plus));
+        long start = requireNonNull(cursors.get(id));
+        boolean hasErrors = seconds.values().stream().anyMatch(counts -> counts.bad() > 0);
+        String cause = describeUnhealthyNodes(cluster)
+                .or(() -> hasErrors ? describeRecoveredNodes(cluster, Instant.ofEpochSecond(start)) : Optional.empty())
+                .orElse(cluster.lacksServingNode() ? "No node was in service." : RequestTimeline.NO_NODE_AT_FAULT);
         LongPredicate unserved = unservedSeconds(cluster, now);
-        long start = requireNonNull(cursors.put(id, end));
+        cursors.put(id, end);
         recorder.update(id, RequestTimeline.class, RequestTimeline::new, timeline -> {
             for (long second = start; second < end; second++) {
                 timeline.add(
                         seconds.getOrDefault(second, new OutcomesInSecond(second, 0, 0, 0)),
                         second >= completeFrom,
                         unserved.test(second),
-                        () -> describe(cluster));
+                        cause);
             }
-            return seconds.values().stream().anyMatch(counts -> counts.bad() > 0);
+            return hasErrors;
         });
     }
 
@@ -234,18 +246,33 @@ final class RequestCollector implements Reconciler<String> {
                 .map(NodeHealth::since);
     }
 
-    private static String describe(ClusterSnapshot cluster) {
+    private static Optional<String> describeUnhealthyNodes(ClusterSnapshot cluster) {
         List<NodeHealth> down = cluster.nodes().stream()
                 .flatMap(node -> cluster.healthOf(node.id()).stream())
                 .filter(health -> health.status() == HealthStatus.UNHEALTHY)
                 .toList();
-        if (!down.isEmpty()) {
-            return down.stream()
-                    .limit(MAX_NODES_NAMED)
-                    .map(health -> " " + health.node() + ": " + health.reason() + ".")
-                    .collect(Collectors.joining(
-                            "", down.size() + " of " + cluster.nodes().size() + " nodes were down.", ""));
+        if (down.isEmpty()) {
+            return Optional.empty();
         }
-        return cluster.lacksServingNode() ? "No node was in service." : RequestTimeline.NO_NODE_AT_FAULT;
+        return Optional.of(down.stream()
+                .limit(MAX_NODES_NAMED)
+                .map(health -> " " + health.node() + ": " + health.reason() + ".")
+                .collect(Collectors.joining(
+                        "", down.size() + " of " + cluster.nodes().size() + " nodes were down.", "")));
+    }
+
+    /** Nodes can fail and recover between two collections, so that only the journal has their failed checks. */
+    private Optional<String> describeRecoveredNodes(ClusterSnapshot cluster, Instant since) {
+        if (verdictChanges(cluster, HealthStatus.HEALTHY).noneMatch(since::isBefore)) {
+            return Optional.empty();
+        }
+        JournalFilter failures = JournalFilter.of(
+                        Set.of(EventType.NODE_BECAME_UNHEALTHY),
+                        Optional.of(cluster.cluster().id()))
+                .withFrom(Optional.of(since.minus(INTERVAL)));
+        return journal.apply(failures).stream()
+                .map(event -> event.entry().message())
+                .reduce((first, second) -> first + ". " + second)
+                .map(messages -> "Nodes were down: " + messages + ".");
     }
 }

@@ -8,10 +8,15 @@ import dev.holdfast.api.gateway.RequestOutcomesView.OutcomesInSecond;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.availability.Rollup;
+import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,14 +33,16 @@ class RequestCollectorTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
     private final Cluster shop = StoreFixtures.cluster("shop");
-    private final ClusterState state = new ClusterState(
+    private List<JournalEvent> failedChecks = List.of();
+    private ClusterState state = new ClusterState(
             Revision.NONE,
             List.of(),
             Map.of(shop.id(), ClusterSnapshot.of(shop, List.of(), List.of(), Optional.empty())));
     private final InMemoryAvailabilityHistory history = new InMemoryAvailabilityHistory();
     private final Map<String, RequestOutcomesApi> gateways = new HashMap<>();
     private AvailabilityRecorder recorder = new AvailabilityRecorder(history);
-    private RequestCollector collector = new RequestCollector(() -> gateways, () -> state, history, recorder);
+    private RequestCollector collector =
+            new RequestCollector(() -> gateways, () -> state, history, recorder, _ -> failedChecks);
     private Instant now = START;
 
     /** Adds a gateway with ten requests in every second, of which {@code bad} returns the number that fail. */
@@ -79,7 +86,7 @@ class RequestCollectorTest {
         assertThat(incidents()).singleElement().matches(Incident::ongoing);
 
         recorder = new AvailabilityRecorder(history);
-        collector = new RequestCollector(() -> gateways, () -> state, history, recorder);
+        collector = new RequestCollector(() -> gateways, () -> state, history, recorder, _ -> failedChecks);
 
         assertThat(collectUntil(70)).isEqualTo(new Rollup(shop.id(), START, START.plusSeconds(70), 1032, 368, 70_000));
         assertThat(incidents()).singleElement().satisfies(incident -> {
@@ -105,5 +112,27 @@ class RequestCollectorTest {
 
         assertThat(collectUntil(10).observedMillis()).isZero();
         assertThat(incidents()).as("one bad second").isEmpty();
+    }
+
+    @Test
+    void namesNodesThatRecoveredBeforeTheirOutageWasCollected() {
+        addGateway("a", false, 0, second -> second > 1 && second < 8 ? 10 : 0);
+        Node node = StoreFixtures.node("shop-1", "shop", "eu", "a");
+        NodeHealth recovered = StoreFixtures.healthy("shop-1").withSince(START.plusSeconds(8));
+        state = new ClusterState(
+                Revision.NONE,
+                List.of(),
+                Map.of(shop.id(), ClusterSnapshot.of(shop, List.of(node), List.of(recovered), Optional.empty())));
+        failedChecks = List.of(new JournalEvent(
+                Revision.NONE,
+                START.plusSeconds(3),
+                Optional.empty(),
+                JournalEntry.of(EventType.NODE_BECAME_UNHEALTHY, "health-service", "node shop-1 is UNHEALTHY")));
+
+        collectUntil(10);
+
+        assertThat(incidents())
+                .extracting(Incident::cause)
+                .containsExactly("Nodes were down: node shop-1 is UNHEALTHY.");
     }
 }

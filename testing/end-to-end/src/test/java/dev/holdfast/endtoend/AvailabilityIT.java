@@ -110,6 +110,7 @@ class AvailabilityIT {
     void recordsAnOutageThatEndedWhileTheControlPlaneWasDown() throws Throwable {
         Outage outage = measureWrites("frozen control plane", () -> {
             List<DatabaseNode> standbys = standbys();
+            int known = incidents("db").size();
             quickstart.freeze("services");
             try {
                 freeze(standbys, Duration.ofSeconds(4));
@@ -117,6 +118,7 @@ class AvailabilityIT {
             } finally {
                 quickstart.thaw("services");
             }
+            await().atMost(Duration.ofSeconds(30)).until(() -> incidents("db").size() > known);
         });
 
         assertThat(outage.incidents()).hasSize(1);

@@ -7,7 +7,6 @@ import dev.holdfast.model.id.ClusterId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Turns the requests of an HTTP cluster into counts and outages. A second is down if at least half of its requests are
@@ -41,9 +40,9 @@ public final class RequestTimeline extends ClusterTimeline {
      * @param counts summed over the gateways that have reported
      * @param complete whether all gateways have
      * @param unserved whether no node could serve in this second
-     * @param cause describes the cluster's state; called until an outage has a node at fault
+     * @param cause describes the cluster's state; used until an outage has a node at fault
      */
-    public void add(OutcomesInSecond counts, boolean complete, boolean unserved, Supplier<String> cause) {
+    public void add(OutcomesInSecond counts, boolean complete, boolean unserved, String cause) {
         Instant start = Instant.ofEpochSecond(counts.second());
         Instant end = start.plusSeconds(1);
         long total = counts.good() + counts.bad();
@@ -66,11 +65,11 @@ public final class RequestTimeline extends ClusterTimeline {
                 .isEmpty();
     }
 
-    private void onDown(OutcomesInSecond counts, Instant start, Supplier<String> cause) {
-        Incident run = ongoing().or(() -> suspected).orElseGet(() -> startRun(counts, start, cause.get()));
+    private void onDown(OutcomesInSecond counts, Instant start, String cause) {
+        Incident run = ongoing().or(() -> suspected).orElseGet(() -> startRun(counts, start, cause));
         Incident extended = run.withUntil(start.plusSeconds(1))
                 .withFailedRequests(run.failedRequests() + counts.bad())
-                .withCause(run.cause().equals(NO_NODE_AT_FAULT) ? cause.get() : run.cause());
+                .withCause(run.cause().equals(NO_NODE_AT_FAULT) ? cause : run.cause());
         downSeconds++;
         if (ongoing().isPresent()) {
             update(extended);

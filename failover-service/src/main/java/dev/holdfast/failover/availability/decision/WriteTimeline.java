@@ -62,7 +62,8 @@ public final class WriteTimeline extends ClusterTimeline {
         }
         sampledAt = now;
         boolean wasDown = ongoing().isPresent();
-        sample.past().quorumLoss().filter(_ -> !wasSuspended).ifPresent(this::addMissedOutage);
+        Optional<Writability.Period> missed = sample.past().quorumLoss().filter(this::wasMissed);
+        missed.ifPresent(this::addMissedOutage);
         Instant at = sample.at().truncatedTo(ChronoUnit.MILLIS);
         switch (sample.state()) {
             case UNKNOWN -> hasGap = true;
@@ -73,7 +74,7 @@ public final class WriteTimeline extends ClusterTimeline {
                 }
             }
         }
-        return wasDown != ongoing().isPresent();
+        return missed.isPresent() || wasDown != ongoing().isPresent();
     }
 
     /** Returns whether the first sample has evidence about the past, of which an earlier observer may have stored a part. */
@@ -102,12 +103,14 @@ public final class WriteTimeline extends ClusterTimeline {
         return super.suspend();
     }
 
+    private boolean wasMissed(Writability.Period outage) {
+        return !wasSuspended
+                && outage.until().isAfter(cursor.plus(MAX_WAL_DELAY))
+                && (ongoing().isEmpty() || !outage.from().isAfter(cursor));
+    }
+
     /** Adds the part of an outage that lies in time without evidence. */
     private void addMissedOutage(Writability.Period outage) {
-        if (!outage.until().isAfter(cursor.plus(MAX_WAL_DELAY))
-                || (ongoing().isPresent() && outage.from().isAfter(cursor))) {
-            return;
-        }
         cursor = latestOf(outage.from(), cursor);
         Incident incident = ongoing().orElseGet(() -> startIncident(cursor, MAX_WAL_DELAY, UNCONFIRMED));
         account(outage.until(), false);
