@@ -187,7 +187,8 @@ public final class Holdfast {
     }
 
     private static int reportUsage(Terminal terminal, ParameterException error) {
-        terminal.note("error: " + error.getMessage());
+        // Only picocli's messages about argument groups have a prefix.
+        terminal.note("error: " + String.valueOf(error.getMessage()).replaceFirst("^Error: ", ""));
         if (error instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getSuggestions().isEmpty()) {
             terminal.note("Did you mean " + unmatched.getSuggestions().getFirst() + "?");

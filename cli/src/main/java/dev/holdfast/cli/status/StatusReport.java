@@ -101,9 +101,10 @@ final class StatusReport {
     private static String availability(JsonNode item) {
         String achieved = item.hasNonNull("availability")
                 // Rounding up could show a missed target as met.
-                ? BigDecimal.valueOf(item.path("availability").asDouble()).setScale(3, RoundingMode.FLOOR) + "%"
-                : "not measured";
-        return "Availability: " + achieved + " in " + text(item, "windowDays") + " days"
+                ? BigDecimal.valueOf(item.path("availability").asDouble()).setScale(3, RoundingMode.FLOOR) + "% in "
+                        + text(item, "windowDays") + " days"
+                : "not measured yet";
+        return "Availability: " + achieved
                 + (item.hasNonNull("target") ? ", objective " + text(item, "target") + "%" : "")
                 + (item.hasNonNull("errorBudgetRemaining")
                         ? ", " + errorBudget(item.path("errorBudgetRemaining").asDouble())

@@ -6,22 +6,28 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.access.ChecksClusterAccess;
 import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.AvailabilityHistory;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -100,8 +106,20 @@ class IncidentsController {
                         .filter(found -> found.spec().hasAgents())
                         .isPresent(),
                 reports(cluster),
-                store.read(view -> view.journal(around, Optional.empty(), MAX_ACTIONS))
-                        .reversed());
+                store.read(view -> actions(view, around)));
+    }
+
+    /** Includes the global pause, whose events name no cluster. */
+    private static List<JournalEvent> actions(StateView view, JournalFilter ofCluster) {
+        JournalFilter pauses = ofCluster
+                .withCluster(Optional.empty())
+                .withTypes(Set.of(EventType.FAILOVER_PAUSED, EventType.FAILOVER_RESUMED));
+        return Stream.concat(
+                        view.journal(ofCluster, Optional.empty(), MAX_ACTIONS).stream(),
+                        view.journal(pauses, Optional.empty(), MAX_ACTIONS).stream()
+                                .filter(event -> event.entry().cluster().isEmpty()))
+                .sorted(Comparator.comparing(JournalEvent::revision))
+                .toList();
     }
 
     @GetMapping(path = "/{id}/postmortem", produces = MARKDOWN)

@@ -16,8 +16,10 @@ import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.MirrorSettings;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.RouteRule;
+import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -112,22 +114,31 @@ public final class TeamLimits {
         }
         Set<ClusterId> allowed =
                 clusters.stream().filter(access::includes).map(Cluster::id).collect(Collectors.toSet());
-        Set<Endpoint> own = new HashSet<>();
-        Set<Endpoint> foreign = new HashSet<>();
+        Set<String> own = new HashSet<>();
+        Set<String> foreign = new HashSet<>();
         for (Node node : nodes) {
             if (node.cluster().equals(cluster) || !allowed.contains(node.cluster())) {
-                Set<Endpoint> endpoints = node.cluster().equals(cluster) ? own : foreign;
-                endpoints.add(node.address());
-                node.failover().agent().ifPresent(endpoints::add);
+                Set<String> endpoints = node.cluster().equals(cluster) ? own : foreign;
+                endpoints.add(canonical(node.address()));
+                node.failover().agent().map(TeamLimits::canonical).ifPresent(endpoints::add);
             }
         }
         declared.stream()
                 .filter(Objects::nonNull)
                 .flatMap(node -> Stream.concat(Stream.ofNullable(node.address()), node.agent().stream()))
                 .forEach(address -> denyIf(
-                        foreign.contains(address) && !own.contains(address),
+                        foreign.contains(canonical(address)) && !own.contains(canonical(address)),
                         "nodes",
                         "the address " + address + " belongs to another team" + REMEDY));
+    }
+
+    /** An IP address has several notations. Host names are not resolved. */
+    private static String canonical(Endpoint endpoint) {
+        try {
+            return InetAddress.ofLiteral(endpoint.host()).getHostAddress() + " " + endpoint.port();
+        } catch (IllegalArgumentException notAnAddress) {
+            return endpoint.host().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "") + " " + endpoint.port();
+        }
     }
 
     /** Checks the declaration of an application, whose instances can read their environment. */

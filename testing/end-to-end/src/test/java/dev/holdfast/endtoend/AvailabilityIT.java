@@ -88,6 +88,9 @@ class AvailabilityIT {
         control.patch(
                 DatabaseControl.CLUSTER, "{\"availability\": {\"target\": 99.99}, \"labels\": {\"team\": \"shop\"}}");
 
+        new HoldfastCommand(quickstart).run("pause --all --reason test");
+        new HoldfastCommand(quickstart).run("resume --all");
+
         Outage outage = measureWrites("frozen standbys", () -> freeze(standbys(), Duration.ofSeconds(12)));
 
         assertThat(outage.incidents()).hasSize(1);
@@ -96,7 +99,11 @@ class AvailabilityIT {
         assertThat(new HoldfastCommand(quickstart)
                         .run("postmortem "
                                 + outage.incidents().getFirst().path("id").asString()))
-                .contains("Commits waited for a synchronous standby: db-", "| Failovers | None |", "check failed");
+                .contains(
+                        "Commits waited for a synchronous standby: db-",
+                        "| Failovers | None |",
+                        "resumed automatic failover in all clusters",
+                        "check failed");
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(control.get("/api/v1/alerts?rule=ERROR_BUDGET_FAST_BURN")
                                 .at("/items/0/clusterLabels/team")

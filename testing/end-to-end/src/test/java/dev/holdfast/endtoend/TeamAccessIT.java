@@ -265,6 +265,7 @@ class TeamAccessIT {
             403 | clusters/new    | {"labels": {"team": "data"}, "mirror": {"cluster": "sample"}}
             403 | clusters/new    | {"labels": {"team": "data"}, "check": {"authorization": "secret-file:other"}}
             403 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "n", "region": "local", "zone": "a", "address": "NODE"}]}
+            403 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "n", "region": "local", "zone": "a", "address": "AS_IPV6"}]}
             409 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "node-1", "region": "local", "zone": "a", "address": "a:1"}]}
             403 | clusters/new    | {"labels": {"team": "data"}, "check": {"dependsOn": ["sample"]}}
             403 | nodes/new         | {"cluster": "sample", "region": "local", "zone": "a", "address": "a:1"}
@@ -273,7 +274,11 @@ class TeamAccessIT {
     void teamCannotTakeWhatBelongsToAnother(int status, String path, String body) throws Exception {
         String address = control.get("/api/v1/nodes/node-1").at("/spec/address").asString();
 
-        Response response = send("PUT", path + "?dryRun=true", body.replace("NODE", address), data);
+        Response response = send(
+                "PUT",
+                path + "?dryRun=true",
+                body.replace("NODE", address).replace("AS_IPV6", "[::ffff:" + address.replace(":", "]:")),
+                data);
 
         assertThat(response.status()).as(response.body()).isEqualTo(status);
     }
