@@ -19666,6 +19666,9 @@ components:
         diskFull:
           type: "boolean"
           description: "Whether the file system of the data has no room for tables to grow."
+        storageSlow:
+          type: "boolean"
+          description: "Whether storage has completed no write since the agent's previous check."
       description: "What an agent has seen of its cluster's ability to commit."
     WriteEvidenceQuorumLoss:
       type: "object"

@@ -249,7 +249,7 @@ final class ReportBuilder {
                 supervisor.positionUnknownFor().truncatedTo(ChronoUnit.MILLIS),
                 engine.subscriptions(),
                 observed.map(ServerObservation::replicationSlots),
-                supervisor.writeHistory().toEvidence(engine.isDiskFull()));
+                supervisor.writeHistory().toEvidence(engine.isDiskFull(), storage.isSlow()));
     }
 
     private List<NodeProblem> problems(Optional<ServerObservation> observed) {

@@ -116,6 +116,11 @@ public final class StorageProbe {
         }
     }
 
+    /** Returns whether the latest check found no progress, which may be the beginning of a stall. */
+    public boolean isSlow() {
+        return withoutProgress.isPositive();
+    }
+
     /** Returns the time since storage was last known to work; empty until it has made no progress for the whole timeout. */
     public Optional<Duration> stalledFor() {
         return Optional.of(withoutProgress)

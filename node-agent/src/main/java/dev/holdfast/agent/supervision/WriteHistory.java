@@ -46,8 +46,8 @@ public final class WriteHistory {
         }
     }
 
-    public WriteEvidence toEvidence(boolean diskFull) {
-        return new WriteEvidence(lastWalReceivedAt, lastQuorumLoss, diskFull);
+    public WriteEvidence toEvidence(boolean diskFull, boolean storageSlow) {
+        return new WriteEvidence(lastWalReceivedAt, lastQuorumLoss, diskFull, storageSlow);
     }
 
     private Duration now() {

@@ -24,7 +24,7 @@ class WriteHistoryTest {
         observe(16, 6);
         observe(17, 0);
 
-        assertThat(history.toEvidence(false).lastQuorumLoss())
+        assertThat(history.toEvidence(false, false).lastQuorumLoss())
                 .contains(new WriteEvidence.QuorumLoss(Duration.ofSeconds(10), Duration.ofSeconds(16)));
     }
 
@@ -34,6 +34,6 @@ class WriteHistoryTest {
         history.recordQuorumSilence(Optional.empty());
         observe(100, 90);
 
-        assertThat(history.toEvidence(false).lastQuorumLoss()).isEmpty();
+        assertThat(history.toEvidence(false, false).lastQuorumLoss()).isEmpty();
     }
 }

@@ -11,11 +11,15 @@ import java.util.Optional;
  * @param lastQuorumLoss latest period in which too few synchronous standbys replied to the server as the primary. Absent
  *     if there was none.
  * @param diskFull whether the file system of the data has no room for tables to grow
+ * @param storageSlow whether storage has completed no write since the agent's previous check
  */
 public record WriteEvidence(
-        Optional<Duration> lastWalReceivedAt, Optional<QuorumLoss> lastQuorumLoss, boolean diskFull) {
+        Optional<Duration> lastWalReceivedAt,
+        Optional<QuorumLoss> lastQuorumLoss,
+        boolean diskFull,
+        boolean storageSlow) {
 
-    public static final WriteEvidence NONE = new WriteEvidence(Optional.empty(), Optional.empty(), false);
+    public static final WriteEvidence NONE = new WriteEvidence(Optional.empty(), Optional.empty(), false, false);
 
     /**
      * A period without replies from a synchronous quorum.

@@ -46,9 +46,9 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
      * Evidence of outages that the control plane may have missed. It is at most {@link Incident#MAX_GAP} old.
      *
      * @param lastReplicatedAt when a standby last received WAL; empty unless the cluster is unwritable
-     * @param quorumLoss when the primary last lacked replies from its synchronous standbys
+     * @param stall when the primary last could not commit, for lack of storage writes or of replies from its standbys
      */
-    record Past(Optional<Instant> lastReplicatedAt, Optional<Period> quorumLoss) {
+    record Past(Optional<Instant> lastReplicatedAt, Optional<Period> stall) {
         static final Past NONE = new Past(Optional.empty(), Optional.empty());
     }
 
@@ -67,14 +67,22 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
                 .flatMap(report -> report.conditions().writeEvidence().lastWalReceivedAt().stream()
                         .map(uptime -> toInstant(uptime, report, snapshot)))
                 .max(Comparator.naturalOrder());
-        Optional<Period> quorumLoss = latest.flatMap(report -> report.conditions()
-                .writeEvidence()
-                .lastQuorumLoss()
-                .map(loss -> new Period(
-                        toInstant(loss.from(), report, snapshot), toInstant(loss.until(), report, snapshot))));
+        Optional<Period> stall = latest.flatMap(report -> lastStall(report, snapshot));
         return sample.with(new Past(
                 lastReplicatedAt.filter(oldest::isBefore),
-                quorumLoss.filter(loss -> loss.until().isAfter(oldest))));
+                stall.filter(period -> period.until().isAfter(oldest))));
+    }
+
+    private static Optional<Period> lastStall(NodeObservation report, FailoverSnapshot snapshot) {
+        Instant reportedAt = toInstant(report.clock().reading(), report, snapshot);
+        return report.conditions()
+                .writesStalledFor()
+                .map(time -> new Period(reportedAt.minusMillis(time.toMillis()), reportedAt))
+                .or(() -> report.conditions()
+                        .writeEvidence()
+                        .lastQuorumLoss()
+                        .map(loss -> new Period(
+                                toInstant(loss.from(), report, snapshot), toInstant(loss.until(), report, snapshot))));
     }
 
     private static Instant toInstant(Duration uptime, NodeObservation report, FailoverSnapshot snapshot) {
@@ -102,6 +110,9 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
         }
         if (report.conditions().writeEvidence().diskFull()) {
             return unwritable(at, "The disk of the primary " + report.node() + " was full.");
+        }
+        if (report.conditions().writeEvidence().storageSlow()) {
+            return unknown(at);
         }
         if (report.sender().isEmpty()) {
             // The primary is changing its settings.

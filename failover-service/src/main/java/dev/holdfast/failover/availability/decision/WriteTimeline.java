@@ -62,7 +62,7 @@ public final class WriteTimeline extends ClusterTimeline {
         }
         sampledAt = now;
         boolean wasDown = ongoing().isPresent();
-        Optional<Writability.Period> missed = sample.past().quorumLoss().filter(this::wasMissed);
+        Optional<Writability.Period> missed = sample.past().stall().filter(this::wasMissed);
         missed.ifPresent(this::addMissedOutage);
         Instant at = sample.at().truncatedTo(ChronoUnit.MILLIS);
         switch (sample.state()) {
@@ -92,7 +92,7 @@ public final class WriteTimeline extends ClusterTimeline {
         held.clear();
         Held first = samples.getFirst();
         cursor = observedUntil
-                .or(() -> first.sample().past().quorumLoss().map(Writability.Period::from))
+                .or(() -> first.sample().past().stall().map(Writability.Period::from))
                 .orElse(first.now().truncatedTo(ChronoUnit.MILLIS));
         samples.forEach(each -> add(each.now(), each.sample()));
     }
@@ -112,7 +112,9 @@ public final class WriteTimeline extends ClusterTimeline {
     /** Adds the part of an outage that lies in time without evidence. */
     private void addMissedOutage(Writability.Period outage) {
         cursor = latestOf(outage.from(), cursor);
-        Incident incident = ongoing().orElseGet(() -> startIncident(cursor, MAX_WAL_DELAY, UNCONFIRMED));
+        // An agent notices a stall with some delay, during which its reports were counted as writable.
+        Instant start = wasWritable ? outage.from() : cursor;
+        Incident incident = ongoing().orElseGet(() -> startIncident(start, MAX_WAL_DELAY, UNCONFIRMED));
         account(outage.until(), false);
         // The same incident is reopened if the sample shows that the outage goes on.
         update(incident.withUntil(cursor).withOngoing(false));

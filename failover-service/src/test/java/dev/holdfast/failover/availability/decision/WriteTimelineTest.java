@@ -201,4 +201,22 @@ class WriteTimelineTest {
 
         assertThat(timeline.drain().incidents()).extracting(Incident::duration).containsExactly(Duration.ofSeconds(6));
     }
+
+    @Test
+    void datesStalledStorageFromItsLastWrite() {
+        sample(0, 2000, WriteTimelineTest::up);
+        sample(2250, 12_750, Writability::unknown);
+        sample(
+                13_000,
+                14_000,
+                at -> down(at).with(new Writability.Past(
+                        Optional.empty(), Optional.of(new Writability.Period(START.plusSeconds(1), at)))));
+
+        ClusterTimeline.Changes changes = timeline.drain();
+        assertThat(changes.incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.duration()).hasSeconds(13);
+            assertThat(incident.cause()).isEqualTo("It crashed.");
+        });
+        assertThat(sum(changes, Rollup::bad)).isEqualTo(12_000);
+    }
 }
