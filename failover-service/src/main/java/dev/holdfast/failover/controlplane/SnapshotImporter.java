@@ -239,6 +239,10 @@ final class SnapshotImporter {
         PrimaryRecord record = new FailoverDecider().decideImport(cluster, lastKnownPrimary, change.now());
         PrimaryJournal.storeFirst(change, cluster, record, pauseOf(cluster), operator);
         blocked.add(cluster);
+        Optional.ofNullable(snapshot.redirects().get(cluster)).ifPresent(redirect -> {
+            change.put(change.primary(cluster).orElseThrow().withRedirect(Optional.of(redirect)));
+            warnings.add("The listeners of cluster " + cluster + " lead to cluster " + redirect.to());
+        });
         pauseOf(cluster).ifPresent(_ -> warnings.add("Automatic failover is paused in cluster " + cluster));
     }
 

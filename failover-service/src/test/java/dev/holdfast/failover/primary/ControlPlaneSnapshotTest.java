@@ -29,6 +29,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
@@ -108,6 +109,9 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
         change(change -> {
             change.put(FOLDER, new Note("a", "", Revision.NONE));
             change.put(NOTE, new Note("a", "hello", Revision.NONE));
+            change.put(change.primary(db)
+                    .orElseThrow()
+                    .withRedirect(Optional.of(new ListenerRedirect(new ClusterId("next"), Optional.empty(), true))));
             change.put(StoreFixtures.disabledControl("eu"));
             change.put(new GlobalPause(new ClusterPrimary.Pause("ada", "upgrade", change.now()), Revision.NONE));
         });
@@ -125,6 +129,7 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
                 .andExpect(jsonPath("$.imported.note").value(1))
                 .andExpect(jsonPath("$.blockedClusters[0]").value(db.value()))
                 .andExpect(content().string(containsString("Routing control eu is OFF")))
+                .andExpect(content().string(containsString("lead to cluster next")))
                 .andExpect(content().string(containsString("-c is in admin state MAINTENANCE")));
 
         assertThat(state())

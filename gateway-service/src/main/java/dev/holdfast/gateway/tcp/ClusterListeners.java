@@ -14,10 +14,12 @@ import dev.holdfast.gateway.tcp.route.TrackedPrimary;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Listeners;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,7 +34,16 @@ final class ClusterListeners {
     private final ConnectionCounter connectionCounter = new ConnectionCounter();
     private final Map<ListenerKind, TcpListener> listeners = new EnumMap<>(ListenerKind.class);
     private final Set<NodeId> withinLag = new HashSet<>();
+
+    /** The cluster whose nodes receive the connections. After an upgrade, it is not the one that declares the listeners. */
     private FeedCluster cluster;
+
+    private Listeners declared = Listeners.NONE;
+
+    /** The latest hold of a cutover, and when it ends on the monotonic clock. The end is empty once it has passed. */
+    private Optional<Instant> hold = Optional.empty();
+
+    private OptionalLong holdEnd = OptionalLong.empty();
     private TrackedPrimary tracked = TrackedPrimary.NONE;
 
     /** Creates the listeners of a cluster. */
@@ -44,8 +55,25 @@ final class ClusterListeners {
         this.cluster = cluster;
     }
 
-    /** Applies a newer state of the cluster. */
-    void update(FeedCluster newer, ListenerFactory factory) {
+    /**
+     * Applies a newer state of the cluster.
+     *
+     * @param newer the cluster whose nodes receive the connections
+     * @param now the monotonic clock, in nanoseconds
+     */
+    void update(FeedCluster declaring, FeedCluster newer, long now, ListenerFactory factory) {
+        declared = ListenerPlan.declaredListeners(declaring);
+        Optional<Instant> heldSince = ListenerPlan.redirectOf(declaring).flatMap(PostgresRouting.Redirect::heldSince);
+        if (!heldSince.equals(hold)) {
+            hold = heldSince;
+            holdEnd = hold.isPresent()
+                    ? OptionalLong.of(now + declared.holdTimeout().toNanos())
+                    : OptionalLong.empty();
+        }
+        if (!newer.id().equals(cluster.id())) {
+            // The epochs of two clusters are unrelated.
+            tracked = TrackedPrimary.NONE;
+        }
         Optional<PostgresPrimary> primary = primaryOf(newer);
         boolean primaryChanged = !primary.equals(primaryOf(cluster));
         cluster = newer;
@@ -62,7 +90,7 @@ final class ClusterListeners {
         withinLag.retainAll(ReadOnlyRoute.standbysToProbe(cluster, tracked).stream()
                 .map(FeedNode::id)
                 .toList());
-        Listeners declared = ListenerPlan.declaredListeners(newer);
+
         for (ListenerKind kind : ListenerKind.values()) {
             TcpListener existing = listeners.get(kind);
             if (kind.portIn(declared).isEmpty()) {
@@ -71,11 +99,20 @@ final class ClusterListeners {
                     listeners.remove(kind);
                 }
             } else if (existing == null) {
-                ListenerId id = new ListenerId(newer.id(), kind);
+                ListenerId id = new ListenerId(declaring.id(), kind);
                 listeners.put(kind, factory.create(id, connectionCounter, route(kind), declared));
             } else {
                 existing.update(route(kind), declared);
             }
+        }
+    }
+
+    /** Ends a hold that the control plane has failed to end. That is safe, because a fenced server rejects writes. */
+    void expireHold(long now) {
+        if (holdEnd.isPresent() && now - holdEnd.getAsLong() >= 0) {
+            holdEnd = OptionalLong.empty();
+            listener(ListenerKind.READ_WRITE)
+                    .ifPresent(listener -> listener.update(route(ListenerKind.READ_WRITE), declared));
         }
     }
 
@@ -94,7 +131,8 @@ final class ClusterListeners {
 
     private TcpRoute route(ListenerKind kind) {
         return switch (kind) {
-            case READ_WRITE -> ReadWriteRoute.of(cluster, tracked);
+            case READ_WRITE ->
+                holdEnd.isPresent() ? ReadWriteRoute.of(cluster, tracked).held() : ReadWriteRoute.of(cluster, tracked);
             case READ_ONLY -> ReadOnlyRoute.of(cluster, tracked, withinLag);
         };
     }
@@ -105,7 +143,7 @@ final class ClusterListeners {
             withinLag.clear();
             return;
         }
-        long maximumLag = ListenerPlan.declaredListeners(cluster).maximumLag();
+        long maximumLag = declared.maximumLag();
         for (FeedNode node : ReadOnlyRoute.standbysToProbe(cluster, tracked)) {
             node.agent().ifPresent(agent -> {
                 LagQuery query = new LagQuery(node.id(), agent, maximumLag);
@@ -125,11 +163,10 @@ final class ClusterListeners {
     /** Records the result of a lag probe, unless its parameters are out of date. */
     void onLagResult(LagQuery query, boolean within) {
         TcpListener listener = listeners.get(ListenerKind.READ_ONLY);
-        boolean stillCurrent =
-                query.maximumLag() == ListenerPlan.declaredListeners(cluster).maximumLag()
-                        && ReadOnlyRoute.standbysToProbe(cluster, tracked).stream()
-                                .anyMatch(node -> node.id().equals(query.node())
-                                        && node.agent().equals(Optional.of(query.agent())));
+        boolean stillCurrent = query.maximumLag() == declared.maximumLag()
+                && ReadOnlyRoute.standbysToProbe(cluster, tracked).stream()
+                        .anyMatch(node ->
+                                node.id().equals(query.node()) && node.agent().equals(Optional.of(query.agent())));
         if (listener == null || !stillCurrent) {
             return;
         }

@@ -171,7 +171,11 @@ public final class TcpProxy implements Consumer<RoutingState>, AutoCloseable {
             if (clusters.containsKey(id)
                     || !ListenerPlan.declaredListeners(snapshot).equals(Listeners.NONE)) {
                 clusters.computeIfAbsent(id, key -> new ClusterListeners(snapshot))
-                        .update(snapshot, this::listener);
+                        .update(
+                                snapshot,
+                                ListenerPlan.servingCluster(snapshot, state).orElse(snapshot),
+                                listenerContext.clock().getAsLong(),
+                                this::listener);
             }
         });
         Map<Integer, TcpListener> desired = new HashMap<>();
@@ -199,6 +203,8 @@ public final class TcpProxy implements Consumer<RoutingState>, AutoCloseable {
     private synchronized void probeAgents() {
         probeStandbys();
         if (!stopped) {
+            long now = listenerContext.clock().getAsLong();
+            clusters.values().forEach(cluster -> cluster.expireHold(now));
             clusters.values().forEach(ClusterListeners::probePrimary);
         }
     }

@@ -9,9 +9,11 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +110,61 @@ class ReadWriteListenerTest {
         expectConnectedTo(first, two);
         expectConnectedTo(second, two);
         assertThat(one.accepted()).isEqualTo(1);
+    }
+
+    @Test
+    void followsAnUpgradeToAnotherClusterAndBack() {
+        try (FakeTcpNode three = new FakeTcpNode("n3")) {
+            PostgresClusterBuilder next = new PostgresClusterBuilder("next")
+                    .node("n3", three.address(), Optional.empty())
+                    .primary(1, "n3");
+            TcpClient established = connectedTo(one);
+            cluster.primary(7, "n1")
+                    .redirect(Optional.of(new ListenerRedirect(cluster.id(), Optional.of(Instant.EPOCH), false)));
+            gateway.applyState(cluster, next);
+            TcpClient waiting = heldClient();
+            assertThat(established.send("still here\n").readLine()).isEqualTo("still here");
+
+            gateway.applyState(
+                    cluster.redirect(Optional.of(new ListenerRedirect(next.id(), Optional.empty(), false))), next);
+            established.expectClosed();
+            expectConnectedTo(waiting, three);
+
+            gateway.applyState(cluster.redirect(Optional.empty()), next);
+            waiting.expectClosed();
+            connectedTo(one);
+        }
+    }
+
+    @Test
+    void endsTheHoldOfACutoverThatNobodyEnds() {
+        gateway.applyState(cluster.withHoldTimeout(Duration.ofMinutes(5))
+                .redirect(Optional.of(new ListenerRedirect(cluster.id(), Optional.of(Instant.EPOCH), false))));
+        gateway.advanceClock(Duration.ofMinutes(4));
+        TcpClient waiting = heldClient();
+
+        gateway.advanceClock(Duration.ofMinutes(1));
+
+        expectConnectedTo(waiting, one);
+    }
+
+    @Test
+    void letsTheTargetOfAnUpgradeTakeOverThePort() {
+        PostgresClusterBuilder next = new PostgresClusterBuilder("target")
+                .node("n2", two.address(), Optional.empty())
+                .primary(1, "n2");
+        gateway.applyState(
+                cluster.remove("n2").redirect(Optional.of(new ListenerRedirect(next.id(), Optional.empty(), true))),
+                next);
+        TcpClient earlier = connectedTo(two);
+
+        gateway.applyState(cluster, next.readWrite(port));
+        assertThat(earlier.send("still here\n").readLine()).isEqualTo("still here");
+        TcpClient later = connectedTo(two);
+        gateway.applyState(next);
+
+        earlier.expectClosed();
+        assertThat(later.send("still here\n").readLine()).isEqualTo("still here");
     }
 
     @Test

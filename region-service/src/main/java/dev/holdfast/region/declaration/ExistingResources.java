@@ -6,6 +6,8 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterDependencies;
 import dev.holdfast.model.topology.ClusterSpec;
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
  * @param dependencies the health check dependencies of each cluster
  * @param dynamicNodes the dynamically managed nodes of the cluster being validated, which its declaration omits; none
  *     of them is a spare
+ * @param successors the target of each finished upgrade, by its source
  */
 public record ExistingResources(
         Map<RegionId, List<ZoneId>> zones,
@@ -41,7 +44,8 @@ public record ExistingResources(
         Set<ClusterId> httpClusters,
         Map<String, ClusterId> published,
         Map<ClusterId, List<ClusterId>> dependencies,
-        Set<NodeId> dynamicNodes) {
+        Set<NodeId> dynamicNodes,
+        Map<ClusterId, ClusterId> successors) {
 
     public ExistingResources {
         zones = Map.copyOf(zones);
@@ -52,6 +56,7 @@ public record ExistingResources(
         published = Map.copyOf(published);
         dependencies = Map.copyOf(dependencies);
         dynamicNodes = Set.copyOf(dynamicNodes);
+        successors = Map.copyOf(successors);
     }
 
     public static ExistingResources of(List<Region> regions, List<Cluster> clusters, List<Node> nodes) {
@@ -76,12 +81,28 @@ public record ExistingResources(
                 httpClusters.add(id);
             }
         }
-        return new ExistingResources(zones, routes, listeners, owners, httpClusters, published, dependencies, Set.of());
+        return new ExistingResources(
+                zones, routes, listeners, owners, httpClusters, published, dependencies, Set.of(), Map.of());
+    }
+
+    /** Lets the target of each finished upgrade declare the ports of its source. */
+    public ExistingResources withUpgrades(List<ClusterPrimary> primaries) {
+        Map<ClusterId, ClusterId> successors = new HashMap<>();
+        primaries.forEach(primary -> primary.redirect()
+                .filter(ListenerRedirect::permanent)
+                .ifPresent(redirect -> successors.put(primary.cluster(), redirect.to())));
+        return new ExistingResources(
+                zones, routes, listeners, nodes, httpClusters, published, dependencies, dynamicNodes, successors);
+    }
+
+    /** Returns whether both clusters may declare the same port, because one has replaced the other. */
+    boolean mayShareListeners(ClusterId one, ClusterId other) {
+        return one.equals(other) || other.equals(successors.get(one)) || one.equals(successors.get(other));
     }
 
     public ExistingResources withDynamicNodes(Set<NodeId> nodes) {
         return new ExistingResources(
-                zones, routes, listeners, this.nodes, httpClusters, published, dependencies, nodes);
+                zones, routes, listeners, this.nodes, httpClusters, published, dependencies, nodes, successors);
     }
 
     /** Returns whether the health check of {@code cluster} depends on {@code other}, directly or transitively. */

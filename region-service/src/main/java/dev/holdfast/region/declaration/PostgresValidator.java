@@ -137,7 +137,7 @@ public final class PostgresValidator {
     private static void checkPort(
             ClusterId id, String field, Optional<Integer> port, ExistingResources existing, Violations violations) {
         port.map(existing.listeners()::get)
-                .filter(owner -> !owner.equals(id))
+                .filter(owner -> !existing.mayShareListeners(owner, id))
                 .ifPresent(owner -> violations.addConflict(
                         ProblemCode.LISTENER_TAKEN,
                         field,

@@ -10,6 +10,8 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
@@ -234,6 +236,18 @@ final class ClusterService {
                         .about(id)
                         .with(Map.of("removed", TopologyChangeDescriber.abbreviatedIds(nodes))));
         change.delete(id);
+        // A cluster that is declared under the same ID later must not receive the clients of an upgraded one.
+        for (ClusterPrimary upgraded : change.primaries()) {
+            if (upgraded.redirect().map(ListenerRedirect::to).equals(Optional.of(id))) {
+                change.record(JournalEntry.of(
+                                EventType.REPLICATION_CHANGED,
+                                Caller.current().name(),
+                                "The listeners of cluster " + upgraded.cluster()
+                                        + " no longer lead to the deleted cluster " + id)
+                        .about(upgraded.cluster()));
+                change.put(upgraded.withRedirect(Optional.empty()));
+            }
+        }
         return ResourceResponses.noContent();
     }
 
@@ -285,7 +299,8 @@ final class ClusterService {
                 .filter(Objects::nonNull)
                 .flatMap(node -> node.id().stream())
                 .toList();
-        return ExistingResources.of(view.regions(), view.clusters(), view.nodes(ids));
+        return ExistingResources.of(view.regions(), view.clusters(), view.nodes(ids))
+                .withUpgrades(view.primaries());
     }
 
     private static ClusterSpec toDeclaration(Cluster cluster, List<Node> nodes) {

@@ -22,6 +22,10 @@ public final class RequiredScope {
     private static final Pattern SWITCH_PATHS =
             Pattern.compile("/api/v1/(routing-controls(/.*)?|safety-rules/[^/]+/master-switch)");
 
+    /** Commands that replace the data that clients see. */
+    private static final Pattern ADMIN_COMMAND_PATHS =
+            Pattern.compile("/api/v1/(restores|clusters/[^/]+/upgrades)(/.*)?", Pattern.DOTALL);
+
     private RequiredScope() {}
 
     /**
@@ -44,7 +48,7 @@ public final class RequiredScope {
      * Returns the scope that a request requires unless the caller has a scope that lists it; empty if it is public.
      *
      * <p>Reads require READ. Commands (POST), node admin states and heartbeats, silences, routing controls and master
-     * switches require OPERATE. Restores and all other changes require ADMIN. People cannot command agents directly.
+     * switches require OPERATE. Restores, upgrades and all other changes require ADMIN. People cannot command agents directly.
      */
     public static Optional<Scope> of(String method, String rawPath) {
         String path = decode(rawPath);
@@ -61,7 +65,7 @@ public final class RequiredScope {
         if (path.startsWith("/api/v1/host/")) {
             return Optional.of(Scope.HOST_CONTROL);
         }
-        if (path.equals("/api/v1/restores") || path.startsWith("/api/v1/restores/")) {
+        if (ADMIN_COMMAND_PATHS.matcher(path).matches()) {
             return Optional.of(Scope.ADMIN);
         }
         if (method.equals("POST")

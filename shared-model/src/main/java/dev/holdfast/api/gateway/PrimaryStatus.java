@@ -1,5 +1,6 @@
 package dev.holdfast.api.gateway;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param scheduled scheduled switchover, if any
  * @param pendingDataLossChecks former primaries that must rejoin before data loss can be measured
  * @param durabilityRisks reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
+ * @param servedBy cluster to which an upgrade has moved the listeners. Absent if they lead to this cluster.
  */
 public record PrimaryStatus(
         FailoverPhase phase,
@@ -35,7 +37,8 @@ public record PrimaryStatus(
         Optional<PauseStatus> paused,
         Optional<ScheduledSwitchover> scheduled,
         List<NodeId> pendingDataLossChecks,
-        List<String> durabilityRisks) {
+        List<String> durabilityRisks,
+        Optional<ClusterId> servedBy) {
 
     /**
      * The reason why failover is blocked.

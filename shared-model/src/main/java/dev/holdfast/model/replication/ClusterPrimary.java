@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param paused present while automatic failover is paused
  * @param scheduled the scheduled switchover
  * @param hooks the hooks that are due
+ * @param redirect present if an upgrade holds or has moved the listeners
  * @param version the revision of the last change
  */
 @RecordBuilder
@@ -24,6 +25,7 @@ public record ClusterPrimary(
         Optional<Pause> paused,
         Optional<ScheduledSwitchover> scheduled,
         HookRuns hooks,
+        Optional<ListenerRedirect> redirect,
         Revision version)
         implements ClusterPrimaryBuilder.With {
 
@@ -38,7 +40,7 @@ public record ClusterPrimary(
 
     /** Creates an instance without a scheduled switchover or pending hooks. */
     public ClusterPrimary(ClusterId cluster, PrimaryRecord record, Optional<Pause> paused, Revision version) {
-        this(cluster, record, paused, Optional.empty(), HookRuns.NONE, version);
+        this(cluster, record, paused, Optional.empty(), HookRuns.NONE, Optional.empty(), version);
     }
 
     public NodeRole roleOf(NodeId node) {

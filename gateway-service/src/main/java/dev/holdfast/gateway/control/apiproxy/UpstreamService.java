@@ -28,6 +28,7 @@ public enum UpstreamService {
             "reload",
             "spares",
             "backups",
+            "upgrades",
             "availability");
 
     private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -40,6 +41,9 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
             for (ListenerKind kind : ListenerKind.values()) {
                 ListenerId id = new ListenerId(clusterId, kind);
                 kind.portIn(declaredListeners(cluster)).ifPresent(port -> {
+                    if (isTakenOver(cluster, port, state)) {
+                        return;
+                    }
                     ListenerId other = ports.get(port);
                     if (reservedPorts.contains(port)) {
                         unserved.add(new UnservedListener(id, port, "the port is reserved by the gateway"));
@@ -57,5 +61,24 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
     /** Returns the declared listeners, or {@link Listeners#NONE} if the cluster is not PostgreSQL. */
     public static Listeners declaredListeners(FeedCluster cluster) {
         return cluster.routing() instanceof PostgresRouting postgres ? postgres.listeners() : Listeners.NONE;
+    }
+
+    /** Returns the cluster whose nodes receive the connections of this one's listeners; empty if it does not exist. */
+    public static Optional<FeedCluster> servingCluster(FeedCluster cluster, RoutingState state) {
+        return Optional.ofNullable(state.clusters()
+                .get(redirectOf(cluster).map(PostgresRouting.Redirect::to).orElse(cluster.id())));
+    }
+
+    /** Returns where an upgrade routes the cluster's listeners; empty if none does. */
+    public static Optional<PostgresRouting.Redirect> redirectOf(FeedCluster cluster) {
+        return cluster.routing() instanceof PostgresRouting postgres ? postgres.redirect() : Optional.empty();
+    }
+
+    /** The target of a finished upgrade can declare the ports of the source. */
+    private static boolean isTakenOver(FeedCluster cluster, int port, RoutingState state) {
+        return servingCluster(cluster, state)
+                .filter(serving -> !serving.id().equals(cluster.id())
+                        && declaredListeners(serving).ports().contains(port))
+                .isPresent();
     }
 }

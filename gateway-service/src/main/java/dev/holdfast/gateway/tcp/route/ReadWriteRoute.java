@@ -41,6 +41,11 @@ public record ReadWriteRoute(
                 node.flatMap(FeedNode::agent));
     }
 
+    /** Returns a route that keeps existing connections, and lets new ones wait. */
+    public ReadWriteRoute held() {
+        return new ReadWriteRoute(epoch, primary, PrimaryAvailability.UNCONFIRMED, agent);
+    }
+
     /** During fencing, the old primary is still the only primary, and its agent is left to terminate its sessions. */
     @Override
     public boolean allowsExisting(TcpTarget target) {

@@ -18,6 +18,7 @@ import dev.holdfast.model.replication.DriftStatus;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FailoverSlots;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
@@ -52,6 +53,8 @@ public final class PostgresClusterBuilder {
     private final Map<NodeId, NodeHealth> health = new HashMap<>();
     private Listeners listeners = Listeners.NONE;
     private Optional<PrimaryRecord> record = Optional.empty();
+
+    private Optional<ListenerRedirect> redirect = Optional.empty();
 
     public PostgresClusterBuilder(String id) {
         this.id = new ClusterId(id);
@@ -182,6 +185,11 @@ public final class PostgresClusterBuilder {
         return this;
     }
 
+    public PostgresClusterBuilder redirect(Optional<ListenerRedirect> to) {
+        redirect = to;
+        return this;
+    }
+
     public PostgresClusterBuilder withoutPrimary() {
         record = Optional.empty();
         return this;
@@ -234,7 +242,8 @@ public final class PostgresClusterBuilder {
     }
 
     public Optional<ClusterPrimary> primary() {
-        return record.map(primaryRecord -> new ClusterPrimary(id, primaryRecord, Optional.empty(), Revision.NONE));
+        return record.map(primaryRecord ->
+                new ClusterPrimary(id, primaryRecord, Optional.empty(), Revision.NONE).withRedirect(redirect));
     }
 
     public ClusterSpec settings() {

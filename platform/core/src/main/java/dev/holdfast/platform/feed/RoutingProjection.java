@@ -20,6 +20,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.BlockedFailoverRemedies;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PendingSpareWork.Takeover;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -90,7 +91,11 @@ public final class RoutingProjection {
         return switch (stored.cluster().spec()) {
             case PostgresClusterSpec spec ->
                 new PostgresRouting(
-                        spec.listeners(), stored.primary().map(primary -> postgresPrimary(primary.record())));
+                        spec.listeners(),
+                        stored.primary().map(primary -> postgresPrimary(primary.record())),
+                        stored.primary()
+                                .flatMap(ClusterPrimary::redirect)
+                                .map(redirect -> new PostgresRouting.Redirect(redirect.to(), redirect.heldSince())));
             case RoutedClusterSpec spec ->
                 new HttpRouting(
                         spec.routes(),
@@ -173,7 +178,8 @@ public final class RoutingProjection {
                 record.possibleDataLosses().stream()
                         .map(PendingDataLossCheck::formerPrimary)
                         .toList(),
-                record.drift().durabilityRisks());
+                record.drift().durabilityRisks(),
+                stored.redirect().map(ListenerRedirect::to).filter(to -> !to.equals(stored.cluster())));
     }
 
     /** Omits the reason of a failed verification, which quotes the response of the hook or the agent. */

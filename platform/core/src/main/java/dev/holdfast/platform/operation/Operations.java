@@ -26,6 +26,9 @@ public final class Operations {
      */
     public static final String APPROVAL_PATH = "approvalPath";
 
+    /** The parameter of an operation that cannot be canceled in its current state. It says what to do instead. */
+    public static final String INSTEAD_OF_CANCEL = "insteadOfCancel";
+
     private Operations() {}
 
     /** Returns the oldest operation that holds one of the locks. */
@@ -99,19 +102,24 @@ public final class Operations {
     }
 
     public static boolean isCancellable(Operation operation) {
-        return !operation.state().isFinal() && operation.state() != OperationState.CANCELLING;
+        return !operation.state().isFinal()
+                && operation.state() != OperationState.CANCELLING
+                && !operation.parameters().containsKey(INSTEAD_OF_CANCEL);
     }
 
     /**
      * Requests a safe stop.
      *
      * @throws ProblemException with {@code operation-not-found} if the operation does not exist, or with
-     *     {@code operation-not-waiting} if it has ended or is being canceled
+     *     {@code operation-not-waiting} if it has ended, is being canceled or has
+     *     {@link #INSTEAD_OF_CANCEL}
      */
     public static Operation cancel(StateChange change, OperationId id, String operator) {
         Operation operation = require(change, id);
         if (!isCancellable(operation)) {
-            throw notAccepted(operation, "cancel");
+            Object alternative =
+                    operation.state().isFinal() ? null : operation.parameters().get(INSTEAD_OF_CANCEL);
+            throw notAccepted(operation, alternative == null ? "cancel" : "cancel. " + alternative);
         }
         Operation cancelling = operation.with(OperationState.CANCELLING, operation.steps());
         change.record(OperationJournal.stateChanged(cancelling, operator));

@@ -1,12 +1,14 @@
 package dev.holdfast.platform.snapshot;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
@@ -27,6 +29,7 @@ import java.util.Set;
  * @param exportedAt the time on the store's clock
  * @param primaries the primary of each active-passive cluster that had one; informational, because it may have changed
  * @param pauses the clusters in which automatic failover or spare activation was paused
+ * @param redirects the clusters whose listeners an upgrade had moved
  */
 public record ControlPlaneSnapshot(
         Revision revision,
@@ -36,6 +39,7 @@ public record ControlPlaneSnapshot(
         List<Node> nodes,
         Map<ClusterId, NodeId> primaries,
         Map<ClusterId, ClusterPrimary.Pause> pauses,
+        Map<ClusterId, ListenerRedirect> redirects,
         Optional<ClusterPrimary.Pause> globalPause,
         List<RoutingControl> routingControls,
         List<StoredResource> resources) {
@@ -51,6 +55,7 @@ public record ControlPlaneSnapshot(
         nodes = List.copyOf(nodes);
         primaries = Map.copyOf(primaries);
         pauses = Map.copyOf(pauses);
+        redirects = Map.copyOf(requireNonNullElse(redirects, Map.of()));
         routingControls = List.copyOf(routingControls);
         resources = List.copyOf(resources);
     }
@@ -58,7 +63,11 @@ public record ControlPlaneSnapshot(
     public static ControlPlaneSnapshot of(StateView view) {
         Map<ClusterId, NodeId> primaries = new HashMap<>();
         Map<ClusterId, ClusterPrimary.Pause> pauses = new HashMap<>();
+        Map<ClusterId, ListenerRedirect> redirects = new HashMap<>();
         for (ClusterPrimary primary : view.primaries()) {
+            primary.redirect()
+                    .filter(redirect -> !redirect.to().equals(primary.cluster()))
+                    .ifPresent(redirect -> redirects.put(primary.cluster(), redirect.released()));
             primaries.put(primary.cluster(), primary.record().primaryState().primary());
             primary.paused().ifPresent(pause -> pauses.put(primary.cluster(), pause));
         }
@@ -71,6 +80,7 @@ public record ControlPlaneSnapshot(
                 view.nodes(),
                 primaries,
                 pauses,
+                redirects,
                 view.globalPause().map(GlobalPause::pause),
                 view.routingControls(),
                 view.storedResources().stream()

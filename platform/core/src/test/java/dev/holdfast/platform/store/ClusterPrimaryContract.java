@@ -23,6 +23,7 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PendingSpareWork;
@@ -123,6 +124,8 @@ abstract class ClusterPrimaryContract extends ImportContract {
             return change.put(stored.with(blockedRecord(stored.record()))
                     .withPaused(Optional.of(new ClusterPrimary.Pause("me", "upgrade", SOME_TIME)))
                     .withScheduled(Optional.of(SCHEDULED))
+                    .withRedirect(
+                            Optional.of(new ListenerRedirect(new ClusterId("next"), Optional.of(SOME_TIME), false)))
                     .withHooks(HOOKS));
         });
 

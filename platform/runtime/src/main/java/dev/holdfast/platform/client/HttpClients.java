@@ -10,6 +10,7 @@ import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.gateway.RequestOutcomesApi;
 import dev.holdfast.api.host.HostApi;
+import dev.holdfast.api.upgrade.UpgradeAgentApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -52,6 +53,8 @@ public final class HttpClients {
             BackupAgentApi.class,
             Scope.NODE_CONTROL,
             ObjectsApi.class,
+            Scope.NODE_CONTROL,
+            UpgradeAgentApi.class,
             Scope.NODE_CONTROL,
             HostApi.class,
             Scope.HOST_CONTROL);

@@ -4,6 +4,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import jakarta.persistence.Column;
@@ -37,6 +38,10 @@ class ClusterPrimaryRow extends WritableRow<String> {
     @ColumnTransformer(write = "cast(? as jsonb)")
     String hooks;
 
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    @Nullable
+    String redirect;
+
     long version;
 
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
@@ -54,6 +59,9 @@ class ClusterPrimaryRow extends WritableRow<String> {
                         ColumnCodec.rewrite(stored.map(row -> row.scheduled), switchover, ScheduledSwitchover.class))
                 .orElse(null);
         this.hooks = ColumnCodec.rewrite(stored.map(row -> row.hooks), primary.hooks(), HookRuns.class);
+        this.redirect = primary.redirect()
+                .map(target -> ColumnCodec.rewrite(stored.map(row -> row.redirect), target, ListenerRedirect.class))
+                .orElse(null);
         this.version = primary.version().value();
     }
 
@@ -69,6 +77,7 @@ class ClusterPrimaryRow extends WritableRow<String> {
                 Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
                 Optional.ofNullable(scheduled).map(json -> ColumnCodec.read(json, ScheduledSwitchover.class)),
                 ColumnCodec.read(hooks, HookRuns.class),
+                Optional.ofNullable(redirect).map(json -> ColumnCodec.read(json, ListenerRedirect.class)),
                 new Revision(version));
     }
 

@@ -125,6 +125,7 @@ class UnknownFieldsIT {
                 Optional.of(
                         new ScheduledSwitchover(SOME_TIME, NODE, Optional.empty(), "tester", "why", Optional.empty())),
                 HookRuns.NONE,
+                Optional.empty(),
                 Revision.NONE));
         change.put(ClusterSpares.none(SHOP)
                 .withActive(List.of(new ClusterSpares.Activation(NODE, SOME_TIME, Optional.empty())))
