@@ -13,6 +13,8 @@ import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
+import dev.holdfast.api.upgrade.InventoryRequest;
+import dev.holdfast.api.upgrade.UpgradeTaskRequest;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.DataLossExposure;
@@ -43,12 +45,22 @@ class WireFormatTest {
         StoredFormat.verify(
                 "commands",
                 Map.of(
-                        "command", AgentCommand.class,
-                        "check", CheckRequest.class,
-                        "reload", ReloadRequest.class,
-                        "objects", ObjectsRequest.class,
-                        "job", JobRequest.class,
-                        "instance", InstanceSpec.class));
+                        "command",
+                        AgentCommand.class,
+                        "check",
+                        CheckRequest.class,
+                        "reload",
+                        ReloadRequest.class,
+                        "objects",
+                        ObjectsRequest.class,
+                        "job",
+                        JobRequest.class,
+                        "inventory",
+                        InventoryRequest.class,
+                        "upgrade",
+                        UpgradeTaskRequest.class,
+                        "instance",
+                        InstanceSpec.class));
     }
 
     @ParameterizedTest

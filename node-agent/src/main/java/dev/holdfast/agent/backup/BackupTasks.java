@@ -13,6 +13,7 @@ import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.agent.upgrade.UpgradeRemoval;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
@@ -282,6 +283,7 @@ final class BackupTasks implements JobRunner {
                     .orElse(plan.timeline().id()));
             boolean isCopy = !source.cluster().equals(cluster);
             server.adopt(isCopy);
+            UpgradeRemoval.removeFromCopy(server);
             recovery.restoreAutoConfiguration();
             staged.markStaged(id);
             return "Restored backup %s to %s: %s. The data continues on timeline %d%s.%s"

@@ -63,7 +63,8 @@ import org.springframework.web.client.RestClient;
     "dev.holdfast.agent.backup",
     "dev.holdfast.agent.control",
     "dev.holdfast.agent.objects",
-    "dev.holdfast.agent.probe"
+    "dev.holdfast.agent.probe",
+    "dev.holdfast.agent.upgrade"
 })
 class AgentConfiguration {
 

@@ -1,7 +1,8 @@
 package dev.holdfast.agent.objects;
 
-import static dev.holdfast.agent.objects.AdminSession.quote;
+import static dev.holdfast.agent.postgres.process.AdminSession.quote;
 
+import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.model.objects.DatabaseSpec;
 import java.sql.SQLException;

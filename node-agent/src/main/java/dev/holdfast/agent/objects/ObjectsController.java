@@ -4,6 +4,7 @@ import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.agent.ObjectsRequest;

@@ -19,6 +19,10 @@ public record ReplicationTls(String mode, Optional<String> rootCertificate, Opti
         this(mode, rootCertificate, Optional.empty());
     }
 
+    public ReplicationTls withoutClientCertificate() {
+        return new ReplicationTls(mode, rootCertificate);
+    }
+
     /** Returns whether unencrypted connections are rejected. */
     public boolean isRequired() {
         return mode.equals("require") || mode.startsWith("verify-");

@@ -3,6 +3,7 @@ package dev.holdfast.agent.postgres.config;
 import dev.holdfast.agent.postgres.CertificateSettings;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.InternalRole;
+import dev.holdfast.agent.postgres.UpgradeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -103,6 +104,9 @@ public final class HbaBlock {
         List<String> block = new ArrayList<>();
         block.add(BEGIN);
         block.addAll(superuserRecords(role, credentials, networks));
+        // The role can log in only during a major upgrade, from the nodes of the other cluster.
+        String type = credentials.tls().isRequired() ? "hostssl" : "host";
+        networks.forEach(network -> block.add(type + " all " + UpgradeNames.NAME + " " + network + " scram-sha-256"));
         if (credentials.certificates().isPresent()) {
             for (String network :
                     Stream.concat(LOOPBACK.stream(), networks.stream()).toList()) {

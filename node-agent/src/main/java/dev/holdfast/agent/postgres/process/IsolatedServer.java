@@ -265,11 +265,23 @@ public final class IsolatedServer implements AutoCloseable {
      */
     public void runSingleUser(String purpose, String statements)
             throws IOException, PostgresException, InterruptedException {
+        runSingleUser(purpose, "template1", statements);
+    }
+
+    /**
+     * Like {@link #runSingleUser(String, String)}, in the given database.
+     *
+     * @throws IOException if the script cannot be written or deleted, or the single-user server cannot be started
+     * @throws PostgresException if the server fails, or a statement does after {@code SET exit_on_error = on}
+     * @throws InterruptedException if interrupted while the server runs
+     */
+    public void runSingleUser(String purpose, String database, String statements)
+            throws IOException, PostgresException, InterruptedException {
         Path script = stateFile(".sql");
         DurableFile.write(script, statements);
         try {
             Process single = PostgresBinaries.processBuilder(
-                            command(List.of("--single"), "-c", "default_transaction_read_only=off", "template1"))
+                            command(List.of("--single"), "-c", "default_transaction_read_only=off", "--", database))
                     .redirectInput(script.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(logFile().toFile())

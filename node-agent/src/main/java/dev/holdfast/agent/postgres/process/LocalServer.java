@@ -154,6 +154,11 @@ public final class LocalServer {
                 address, credentials.usernameFor(InternalRole.AGENT), credentials.peerPassword(), credentials.tls());
     }
 
+    /** Returns a client for a server of another cluster, which does not accept this node's certificate. */
+    public PostgresClient clientFor(Endpoint address, String username, String password) {
+        return new PostgresClient(address, username, password, credentials.tls().withoutClientCertificate());
+    }
+
     public boolean isRunning() {
         return postmaster.isRunning();
     }

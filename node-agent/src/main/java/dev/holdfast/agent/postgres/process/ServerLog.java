@@ -4,6 +4,7 @@ import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.process.OutputFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The file that receives PostgreSQL's output. */
 public final class ServerLog {
@@ -27,6 +28,18 @@ public final class ServerLog {
             output.rotate();
         } catch (IOException e) {
             throw new PostgresException("Cannot rotate " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the last error among the last lines, from its severity on. Empty if the file is unreadable. */
+    public Optional<String> lastError(int lines) {
+        try {
+            return output.lastLines(lines).reversed().stream()
+                    .filter(line -> line.contains("ERROR:"))
+                    .findFirst()
+                    .map(line -> line.substring(line.indexOf("ERROR:")));
+        } catch (IOException _) {
+            return Optional.empty();
         }
     }
 

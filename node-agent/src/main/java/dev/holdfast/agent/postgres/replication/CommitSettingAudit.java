@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.replication;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.UpgradeNames;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import java.sql.Connection;
@@ -41,11 +42,14 @@ final class CommitSettingAudit {
                 LEFT JOIN pg_database AS d ON d.oid = setdatabase
             WHERE starts_with(entry, 'synchronous_commit=') AND %s""".formatted(IS_WEAK);
 
-    /** An apply worker ignores all other values, and its own defaults to {@code off}. */
+    /**
+     * An apply worker ignores all other values, and its own defaults to {@code off}. An upgrade compares the data after a
+     * failover instead.
+     */
     private static final String SUBSCRIPTIONS = """
             SELECT string_agg(value || ' for subscription ' || subname, ', ' ORDER BY subname)
             FROM pg_subscription CROSS JOIN lower(subsynccommit) AS value
-            WHERE subenabled AND %s""".formatted(IS_WEAK);
+            WHERE subenabled AND subname <> '%s' AND %s""".formatted(UpgradeNames.NAME, IS_WEAK);
 
     /** The second covers a session that was still authenticating when the default was set. */
     private static final String SESSION_STARTED_BETWEEN = """

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.replication;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.UpgradeNames;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.model.id.DnsLabel;
@@ -24,9 +25,10 @@ public final class DurabilityAudit {
             FROM pg_stat_replication AS r LEFT JOIN pg_replication_slots AS s ON s.active_pid = r.pid
             WHERE r.state IN ('catchup', 'streaming')""";
 
-    /** The catalog is shared by all databases. The limit bounds the report. */
+    /** The catalog is shared by all databases. The limit bounds the report. An upgrade finds its own losses. */
     private static final String SUBSCRIPTIONS =
-            "SELECT DISTINCT subname FROM pg_subscription WHERE subenabled ORDER BY subname LIMIT 20";
+            "SELECT DISTINCT subname FROM pg_subscription WHERE subenabled AND subname <> '" + UpgradeNames.NAME
+                    + "' ORDER BY subname LIMIT 20";
 
     private final LocalServer local;
     private final CommitSettingAudit commitSetting;

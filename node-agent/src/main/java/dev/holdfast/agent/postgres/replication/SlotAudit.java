@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.replication;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.UpgradeNames;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.ServerObservation;
@@ -74,7 +75,7 @@ public final class SlotAudit {
         add(
                 problems,
                 "is a standby with unused replication slots, which retain WAL and can hold back vacuum",
-                unused.stream().filter(name -> !observed.slots().contains(name)).toList());
+                unused.stream().filter(name -> !isDisposable(name, observed)).toList());
         // A standby replaces an invalidated copy by itself.
         add(
                 problems,
@@ -88,9 +89,15 @@ public final class SlotAudit {
 
         if (upstream.filter(observed::isStreamingFrom).isPresent()) {
             dropStandbySlots(
-                    local, unused.stream().filter(observed.slots()::contains).toList());
+                    local,
+                    unused.stream().filter(name -> isDisposable(name, observed)).toList());
             dropReplacedFailoverSlots(observed, upstream.orElseThrow());
         }
+    }
+
+    /** An upgrade uses only slots on the primary, and never returns to those of a former one. */
+    private static boolean isDisposable(String slot, ServerObservation standby) {
+        return standby.slots().contains(slot) || slot.startsWith(UpgradeNames.SLOT_PREFIX);
     }
 
     private List<String> unprotectedSlots(ServerObservation observed) throws PostgresException {

@@ -1,0 +1,185 @@
+package dev.holdfast.agent.upgrade;
+
+import dev.holdfast.agent.postgres.UpgradeNames;
+import dev.holdfast.agent.postgres.process.AdminSession;
+import dev.holdfast.api.upgrade.UpgradeObstacle;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Finds what logical replication would lose or fail on (PostgreSQL manual, "Logical Replication: Restrictions"). */
+final class Obstacles {
+
+    /**
+     * @param query selects the names of the affected objects
+     * @param message has a placeholder for these names
+     */
+    private record Rule(String type, String query, String message) {}
+
+    private static final String OFFLINE = "or upgrade offline with pg_upgrade";
+
+    private static final String TABLES = "SELECT oid::regclass FROM " + Catalog.USER_RELATIONS + " AS c WHERE ";
+
+    private static final String HAS_PRIMARY_KEY =
+            "EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate AND indisvalid)";
+
+    private static final Rule LARGE_OBJECTS = new Rule(
+            "large-objects",
+            "SELECT count(*) FROM pg_largeobject_metadata HAVING count(*) > 0",
+            "large objects (%s) are not replicated. Convert them to bytea and unlink them, " + OFFLINE);
+
+    private static final Rule LOGICAL_SLOTS = new Rule(
+            "logical-slots",
+            "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary AND NOT starts_with(slot_name, '"
+                    + UpgradeNames.SLOT_PREFIX + "')",
+            "the logical replication slots %s cannot be moved. Stop their consumers and drop them, and create them again"
+                    + " after the cutover; " + OFFLINE);
+
+    private static final Rule SUBSCRIPTIONS = new Rule(
+            "subscriptions",
+            "SELECT subname FROM pg_subscription WHERE subname <> '" + UpgradeNames.NAME + "'",
+            "the subscriptions %s cannot be moved or fenced. Drop them and create them again after the upgrade, "
+                    + OFFLINE);
+
+    private static final String REPLICA_ROLE_MESSAGE =
+            "the roles %s have or may set session_replication_role, and so could bypass the fence. Take that away until the upgrade has ended";
+
+    /** Needs PostgreSQL 15. */
+    private static final Rule REPLICA_ROLE_GRANTS = new Rule(
+            "replica-role",
+            "SELECT rolname FROM pg_roles WHERE NOT rolsuper AND has_parameter_privilege(oid, 'session_replication_role', 'SET')",
+            REPLICA_ROLE_MESSAGE);
+
+    private static final List<Rule> DATABASE_RULES = List.of(
+            new Rule(
+                    "replica-identity",
+                    TABLES
+                            + "relkind = 'r' AND relpersistence = 'p' AND CASE relreplident WHEN 'f' THEN false WHEN 'd' THEN NOT "
+                            + HAS_PRIMARY_KEY
+                            + " ELSE NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisreplident AND indisvalid) END",
+                    "%s: no replica identity, so UPDATE and DELETE would fail once published. Add a primary key that is"
+                            + " not deferrable, or run ALTER TABLE ... REPLICA IDENTITY FULL"),
+            new Rule(
+                    "generated-columns",
+                    TABLES + """
+                            relkind = 'r' AND EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
+                                AND (relreplident = 'f' OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND attnum = ANY (indkey)
+                                    AND CASE relreplident WHEN 'd' THEN indisprimary ELSE indisreplident END)))""",
+                    "%s: the replica identity has a generated column, so UPDATE would fail on PostgreSQL 18. Use a key"
+                            + " without generated columns"),
+            new Rule(
+                    "unlogged-tables",
+                    TABLES + "relpersistence = 'u' AND relkind IN ('r', 'S')",
+                    "%s: unlogged, and therefore not replicated. Run ALTER TABLE ... SET LOGGED, " + OFFLINE),
+            LARGE_OBJECTS,
+            new Rule(
+                    "replica-triggers",
+                    "SELECT tgname || ' on ' || tgrelid::regclass FROM pg_trigger WHERE tgenabled IN ('A', 'R')",
+                    "the triggers %s would fire again on the subscriber. Run ALTER TABLE ... ENABLE TRIGGER for them"),
+            new Rule(
+                    "replica-role",
+                    """
+   SELECT oid::regprocedure::text FROM pg_proc WHERE 'session_replication_role=replica' = ANY (proconfig)""",
+                    "the functions %s set session_replication_role, and so would bypass the fence. Reset that, "
+                            + OFFLINE),
+            new Rule(
+                    "row-security",
+                    TABLES + "relkind = 'r' AND relrowsecurity AND relforcerowsecurity"
+                            + " AND relowner NOT IN (SELECT oid FROM pg_roles WHERE rolsuper OR rolbypassrls)",
+                    "%s: row-level security is forced on the owner, as whom PostgreSQL 16 and later apply changes. Give the"
+                            + " owner BYPASSRLS, " + OFFLINE),
+            new Rule(
+                    "extensions",
+                    "SELECT extname FROM pg_extension WHERE extname IN ('timescaledb', 'citus', 'pglogical')",
+                    "the extensions %s keep data that logical replication cannot carry. Upgrade offline with pg_upgrade"));
+
+    private static final List<Rule> SERVER_RULES = List.of(
+            LOGICAL_SLOTS,
+            SUBSCRIPTIONS,
+            new Rule(
+                    "prepared-transactions",
+                    "SELECT quote_literal(gid) FROM pg_prepared_xacts WHERE prepared < now() - interval '1 second'",
+                    "the prepared transactions %s would block the upgrade. Run COMMIT PREPARED or ROLLBACK PREPARED"),
+            new Rule("replica-role", """
+   SELECT DISTINCT coalesce(pg_get_userbyid(nullif(setrole, 0)), 'PUBLIC') FROM pg_db_role_setting
+   WHERE 'session_replication_role=replica' = ANY (setconfig)""", REPLICA_ROLE_MESSAGE),
+            new Rule(
+                    "tablespaces",
+                    "SELECT spcname FROM pg_tablespace WHERE spcname !~ '^pg_'",
+                    "the tablespaces %s are not copied. Move their objects to pg_default and drop them, " + OFFLINE),
+            new Rule(
+                    "databases",
+                    "SELECT datname FROM pg_database WHERE datname !~ '^template[01]$' AND (NOT datallowconn OR datconnlimit = -2)",
+                    "the databases %s do not accept connections. Run ALTER DATABASE ... ALLOW_CONNECTIONS true, or drop them"));
+
+    /** The subscriber finds the rows of such a table by comparing all columns. */
+    private static final String TYPES_IN_FULL_IDENTITIES = """
+            SELECT format_type(atttypid, NULL), string_agg(DISTINCT c.oid::regclass::text, ', ')
+            FROM %s AS c JOIN pg_attribute ON attrelid = c.oid
+            WHERE relkind = 'r' AND relreplident = 'f' AND NOT %s AND attnum > 0 AND NOT attisdropped
+            GROUP BY 1""".formatted(Catalog.USER_RELATIONS, HAS_PRIMARY_KEY);
+
+    private static final String UNDEFINED_FUNCTION = "42883";
+
+    private Obstacles() {}
+
+    static List<UpgradeObstacle> ofServer(AdminSession session) throws SQLException {
+        List<Rule> rules = new ArrayList<>(SERVER_RULES);
+        if (session.value("SELECT to_regclass('pg_parameter_acl')").isPresent()) {
+            rules.add(REPLICA_ROLE_GRANTS);
+        }
+        return apply(rules, session, "On the source, ");
+    }
+
+    static List<UpgradeObstacle> ofDatabase(AdminSession session, String database) throws SQLException {
+        String prefix = "In database " + database + ", ";
+        List<UpgradeObstacle> found = apply(DATABASE_RULES, session, prefix);
+        for (List<String> type : session.rows(TYPES_IN_FULL_IDENTITIES)) {
+            if (!hasEquality(session, type.getFirst())) {
+                found.add(new UpgradeObstacle(
+                        "replica-identity",
+                        prefix + type.get(1) + ": REPLICA IDENTITY FULL cannot" + " compare a column of type "
+                                + type.getFirst() + ". Add a primary key"));
+            }
+        }
+        return found;
+    }
+
+    /** Returns the obstacles that can arise although the schema is frozen. */
+    static List<UpgradeObstacle> ofPublisher(AdminSession session, String database) throws SQLException {
+        return database.equals(TaskContext.MAIN_DATABASE)
+                ? apply(List.of(LARGE_OBJECTS, LOGICAL_SLOTS, SUBSCRIPTIONS), session, "On the serving cluster, ")
+                : apply(List.of(LARGE_OBJECTS), session, "In database " + database + ", ");
+    }
+
+    static String describe(List<UpgradeObstacle> obstacles) {
+        return obstacles.stream().map(UpgradeObstacle::message).collect(Collectors.joining(" "));
+    }
+
+    private static List<UpgradeObstacle> apply(List<Rule> rules, AdminSession session, String prefix)
+            throws SQLException {
+        List<UpgradeObstacle> found = new ArrayList<>();
+        for (Rule rule : rules) {
+            List<String> names = session.values(rule.query() + " ORDER BY 1");
+            if (!names.isEmpty()) {
+                found.add(new UpgradeObstacle(
+                        rule.type(), prefix + rule.message().formatted(Catalog.summarize(names)) + "."));
+            }
+        }
+        return found;
+    }
+
+    /** Only parses the query, which evaluates none of the type's functions. */
+    private static boolean hasEquality(AdminSession session, String type) throws SQLException {
+        try {
+            session.execute("PREPARE equality (" + type + ") AS SELECT DISTINCT $1; DEALLOCATE equality");
+            return true;
+        } catch (SQLException e) {
+            if (!UNDEFINED_FUNCTION.equals(e.getSQLState())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}

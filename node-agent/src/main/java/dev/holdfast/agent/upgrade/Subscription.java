@@ -1,0 +1,212 @@
+package dev.holdfast.agent.upgrade;
+
+import static dev.holdfast.agent.postgres.UpgradeNames.NAME;
+import static dev.holdfast.agent.postgres.UpgradeNames.SLOT_PREFIX;
+
+import dev.holdfast.agent.postgres.LibpqQuoting;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.agent.postgres.process.AdminSession;
+import dev.holdfast.agent.postgres.process.ServerLog;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The logical replication of one database from the other cluster to this one. */
+final class Subscription {
+
+    /** The key under which a publisher keeps the system identifier that ends the names of its table copy slots. */
+    static final String SUBSCRIBER = "subscriber";
+
+    /** A worker that fails is restarted at once, so the count of a permanent error rises quickly. */
+    private static final int MAX_COPY_ERRORS = 50;
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final int LOG_LINES = 40;
+
+    private static final String OWN = """
+            (SELECT oid FROM pg_subscription WHERE subname = 'holdfast_upgrade'
+                AND subdbid = (SELECT oid FROM pg_database WHERE datname = current_database()))""";
+
+    private final TaskContext task;
+    private final String database;
+    private final AdminSession local;
+
+    Subscription(TaskContext task, String database) throws SQLException {
+        this.task = task;
+        this.database = database;
+        this.local = task.local(database);
+    }
+
+    private boolean exists() throws SQLException {
+        return local.value("SELECT " + OWN).isPresent();
+    }
+
+    /** Returns the name of the slot of this stream on the server of the session. */
+    private static String slotName(AdminSession publisher, int stream) throws SQLException {
+        return SLOT_PREFIX + stream + "_"
+                + publisher
+                        .value("SELECT oid FROM pg_database WHERE datname = current_database()")
+                        .orElseThrow();
+    }
+
+    private String peerSlot() throws SQLException, PostgresException {
+        return slotName(task.peer(database), task.request().stream());
+    }
+
+    /** Subscribes with an initial copy of all tables, unless the subscription exists. */
+    void startCopy() throws SQLException, PostgresException {
+        if (!exists()) {
+            AdminSession peer = task.peer(database);
+            new Guards(task, peer)
+                    .putState(
+                            SUBSCRIBER,
+                            local.value("SELECT system_identifier FROM pg_control_system()")
+                                    .orElseThrow());
+            // An interrupted CREATE SUBSCRIPTION can leave its slot behind.
+            peer.rows(
+                    "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ?",
+                    peerSlot());
+            create("");
+        }
+    }
+
+    /** Subscribes to the slot that the other cluster created during the cutover, unless the subscription exists. */
+    void follow() throws SQLException, PostgresException, UpgradeInvalidatedException {
+        if (!exists()) {
+            requireSlot();
+            create(", create_slot = false, copy_data = false");
+        }
+    }
+
+    /**
+     * Commits are asynchronous, because one worker that waits for standbys could not keep up with many clients. The
+     * cutover flushes them, and requires a new data comparison after a failover.
+     */
+    private void create(String options) throws SQLException, PostgresException {
+        String conninfo = task.peerConninfo(database) + " password=" + LibpqQuoting.quote(task.password())
+                + ManagedSettings.KEEPALIVES;
+        local.execute(
+                "CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (slot_name = %3$s, streaming = off%4$s)"
+                        .formatted(NAME, local.literal(conninfo), peerSlot(), options));
+    }
+
+    /** Creates the slot from which the other cluster can follow this one. */
+    void createReverseSlot() throws SQLException {
+        String slot = slotName(local, task.request().attempt());
+        local.rows("""
+                SELECT pg_create_logical_replication_slot(?, 'pgoutput')
+                WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ?)""", slot, slot);
+    }
+
+    /**
+     * The state of the initial copy.
+     *
+     * @param errors how often a worker has failed
+     */
+    record CopyProgress(long copied, long tables, long errors) {}
+
+    CopyProgress copyProgress() throws SQLException {
+        List<String> row = local.rows("""
+                SELECT count(*) FILTER (WHERE srsubstate = 'r'), count(*),
+                    (SELECT coalesce(sum(sync_error_count + apply_error_count), 0) FROM pg_stat_subscription_stats WHERE subid = %1$s)
+                FROM pg_subscription_rel WHERE srsubid = %1$s""".formatted(OWN)).getFirst();
+        return new CopyProgress(Long.parseLong(row.get(0)), Long.parseLong(row.get(1)), Long.parseLong(row.get(2)));
+    }
+
+    /** Waits until every table has been copied, and passes on the progress. */
+    void awaitCopy(Consumer<CopyProgress> listener)
+            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
+        CopyProgress lastAdvance = copyProgress();
+        for (CopyProgress now = lastAdvance; now.copied() < now.tables(); now = copyProgress()) {
+            listener.accept(now);
+            requireSlot();
+            if (now.copied() > lastAdvance.copied()) {
+                lastAdvance = now;
+            } else if (now.errors() - lastAdvance.errors() > MAX_COPY_ERRORS) {
+                throw new UpgradeInvalidatedException(
+                        "The copy of database " + database + " keeps failing. " + lastError());
+            }
+            // An idle apply worker would start the next table only once per second.
+            writeMarker(task.peer(database));
+            task.sleep(Duration.ofMillis(100));
+        }
+        listener.accept(copyProgress());
+    }
+
+    /** Checks that the replication can deliver every change, and returns its lag in bytes. */
+    long requireIntact() throws SQLException, PostgresException, UpgradeInvalidatedException {
+        long lag = requireSlot();
+        if (!exists()) {
+            throw new UpgradeInvalidatedException("The subscription " + NAME + " of database " + database + " is gone");
+        }
+        if (local.value("SELECT 1 FROM pg_subscription_rel WHERE srsubid = " + OWN + " AND srsubstate <> 'r'")
+                .isPresent()) {
+            throw new PostgresException("Some tables of database " + database + " are still being copied");
+        }
+        return lag;
+    }
+
+    /** Checks that the apply worker is connected. */
+    void requireRunning() throws SQLException, PostgresException {
+        if (local.value("SELECT 1 FROM pg_stat_subscription WHERE received_lsn IS NOT NULL AND subid = " + OWN)
+                .isEmpty()) {
+            throw new PostgresException("The subscription of database " + database + " is not running. " + lastError());
+        }
+    }
+
+    private long requireSlot() throws SQLException, PostgresException, UpgradeInvalidatedException {
+        String slot = peerSlot();
+        List<List<String>> rows = task.peer(database).rows("""
+                SELECT wal_status, coalesce(pg_current_wal_lsn() - confirmed_flush_lsn, 0)::bigint
+                FROM pg_replication_slots WHERE slot_name = ?""", slot);
+        if (rows.isEmpty()) {
+            throw new UpgradeInvalidatedException(
+                    "The replication slot " + slot + " of database " + database + " is gone");
+        }
+        if (rows.getFirst().getFirst().equals("lost")) {
+            throw new UpgradeInvalidatedException("The replication slot " + slot + " of database " + database
+                    + " was invalidated, because the subscriber fell behind by more than max_slot_wal_keep_size");
+        }
+        return Long.parseLong(rows.getFirst().get(1));
+    }
+
+    /** Waits until every transaction that the publisher has committed so far is applied here. */
+    void catchUp() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
+        String token = writeMarker(task.peer(database));
+        while (!awaitMarker(token, CHECK_INTERVAL)) {
+            requireIntact();
+            requireRunning();
+            task.report("Waiting for database " + database + " to catch up.");
+        }
+    }
+
+    static String writeMarker(AdminSession publisher) throws SQLException {
+        return publisher
+                .value("UPDATE holdfast_upgrade.marker SET token = gen_random_uuid() RETURNING token")
+                .orElseThrow();
+    }
+
+    boolean awaitMarker(String token, Duration timeout) throws SQLException, InterruptedException {
+        BooleanSupplier isOver = task.deadline(timeout);
+        while (local.value("SELECT 1 FROM holdfast_upgrade.marker WHERE token = ?::uuid", token)
+                .isEmpty()) {
+            if (isOver.getAsBoolean()) {
+                return false;
+            }
+            task.sleep(POLL_INTERVAL);
+        }
+        return true;
+    }
+
+    /** PostgreSQL reports the errors of its workers only in the log. */
+    private String lastError() {
+        return new ServerLog(task.server().settings().logFile())
+                .lastError(LOG_LINES)
+                .map(error -> "Last error on " + task.request().node() + ": " + error)
+                .orElse("See the server log of " + task.request().node());
+    }
+}

@@ -1,0 +1,147 @@
+package dev.holdfast.agent.upgrade;
+
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.api.upgrade.UpgradeTask;
+import dev.holdfast.api.upgrade.UpgradeTaskRequest;
+import dev.holdfast.api.upgrade.UpgradeTaskStatus;
+import dev.holdfast.api.upgrade.UpgradeTaskStatus.State;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one task at a time in the background. Nothing is persisted, because tasks are idempotent. Thread-safe. */
+final class TaskRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(TaskRunner.class);
+
+    private static final Duration WAIT = Duration.ofSeconds(1);
+    private static final int MAX_DETAIL_LENGTH = 2000;
+
+    private record Run(TaskContext context, Thread thread, CompletableFuture<UpgradeTaskStatus> result) {}
+
+    private final LocalServer server;
+    private final PostgresBinaries binaries;
+    private Optional<Run> current = Optional.empty();
+
+    /** The last task, if it has left its sessions open for the next one, which may run while writes are paused. */
+    private Optional<TaskContext> warm = Optional.empty();
+
+    /** A request that was delayed must not create objects after they have been removed. */
+    private Optional<UUID> endedUpgrade = Optional.empty();
+
+    TaskRunner(LocalServer server, PostgresBinaries binaries) {
+        this.server = server;
+        this.binaries = binaries;
+    }
+
+    /** Implements {@link UpgradeAgentApi#run}. */
+    UpgradeTaskStatus run(UpgradeTaskRequest request) throws InterruptedException {
+        Optional<Run> run = findOrStart(request);
+        if (run.isEmpty()) {
+            return new UpgradeTaskStatus(State.RUNNING, "");
+        }
+        try {
+            UpgradeTaskStatus result = run.get().result().get(WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            forget(run.get());
+            return result;
+        } catch (TimeoutException _) {
+            return new UpgradeTaskStatus(State.RUNNING, run.get().context().progress());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("The result of a task is never an exception", e);
+        }
+    }
+
+    /** Returns empty if the request must yield to the running task, or to the end of its upgrade. */
+    private synchronized Optional<Run> findOrStart(UpgradeTaskRequest request) {
+        if (current.filter(run -> run.context().request().equals(request)).isPresent()) {
+            return current;
+        }
+        TaskContext context = new TaskContext(server, request);
+        if (Set.of(UpgradeTask.CLEAN_UP, UpgradeTask.DISCARD, UpgradeTask.RETIRE)
+                .contains(request.task())) {
+            endedUpgrade = Optional.of(request.upgrade());
+        } else if (endedUpgrade.equals(Optional.of(request.upgrade()))
+                || current.filter(run -> !run.result().isDone() && outranks(run.context(), context))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        current.filter(run -> !run.result().isDone()).ifPresent(run -> {
+            run.context().abort();
+            run.thread().interrupt();
+        });
+        warm.ifPresent(finished -> {
+            if (finished.request().upgrade().equals(request.upgrade())
+                    && finished.request().peer().equals(request.peer())) {
+                context.inherit(finished);
+            } else {
+                finished.abort();
+            }
+        });
+        warm = Optional.empty();
+        CompletableFuture<UpgradeTaskStatus> result = new CompletableFuture<>();
+        Thread thread = Thread.ofPlatform()
+                .daemon()
+                .name("upgrade-task")
+                .start(() -> result.complete(release(context, execute(context))));
+        current = Optional.of(new Run(context, thread, result));
+        return current;
+    }
+
+    private static boolean outranks(TaskContext running, TaskContext requested) {
+        return running.request().upgrade().equals(requested.request().upgrade())
+                && running.generation() > requested.generation();
+    }
+
+    private synchronized void forget(Run run) {
+        current = current.filter(other -> !other.equals(run));
+    }
+
+    private synchronized UpgradeTaskStatus release(TaskContext context, UpgradeTaskStatus result) {
+        UpgradeTask task = context.request().task();
+        if (result.state() == State.SUCCEEDED
+                && (task == UpgradeTask.SYNCHRONIZE || task == UpgradeTask.CATCH_UP)
+                && current.filter(run -> run.context().equals(context)).isPresent()) {
+            warm = Optional.of(context);
+        } else {
+            context.close();
+        }
+        return result;
+    }
+
+    private UpgradeTaskStatus execute(TaskContext context) {
+        try {
+            return new UpgradeTaskStatus(State.SUCCEEDED, new UpgradeTasks(context, binaries).run());
+        } catch (UpgradeInvalidatedException e) {
+            log.warn("The upgrade is invalid: {}", e.getMessage());
+            return failure(State.INVALIDATED, e.getMessage());
+        } catch (SQLException | PostgresException | IOException e) {
+            log.debug("The upgrade task {} failed", context.request().task(), e);
+            return failure(State.FAILED, e.getMessage());
+        } catch (InterruptedException _) {
+            return failure(State.FAILED, "Another task has interrupted this one");
+        } catch (RuntimeException e) {
+            log.error(
+                    "Unexpected error in the upgrade task {}", context.request().task(), e);
+            return failure(State.FAILED, "Unexpected error: " + e);
+        }
+    }
+
+    private static UpgradeTaskStatus failure(State state, @Nullable String message) {
+        String text = VisibleText.sanitize(
+                String.valueOf(message).replaceAll("\\s+", " ").strip(), MAX_DETAIL_LENGTH);
+        return new UpgradeTaskStatus(state, text.endsWith(".") ? text : text + ".");
+    }
+}
