@@ -45,8 +45,9 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
 
         boolean isNeeded(PoolerPause pause) {
             return now.isBefore(pause.expiresAt())
-                    && primary.filter(stored -> PoolerPlanner.needsPause(pause.epoch(), stored.record()))
-                            .isPresent();
+                    && (pause.epoch() == PoolerPause.UNTIL_EXPIRY
+                            || primary.filter(stored -> PoolerPlanner.needsPause(pause.epoch(), stored.record()))
+                                    .isPresent());
         }
 
         boolean isPastGracePeriod(PoolerPause pause) {
