@@ -31,6 +31,8 @@ tags:
   description: "Manage server configuration and reinitialize standbys."
 - name: "Backups"
   description: "Take and verify backups, and see which times are recoverable."
+- name: "Upgrades"
+  description: "Blue-green major upgrades of PostgreSQL."
 - name: "Restores"
   description: "Restore to a point in time, in place or as a new cluster."
 - name: "Spares"
@@ -2880,6 +2882,348 @@ paths:
           $ref: "#/components/responses/Problem404"
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/upgrades:
+    get:
+      tags:
+      - "Upgrades"
+      summary: "List the major upgrades of a cluster"
+      description: "Returns the most recently changed first."
+      operationId: "listUpgrades"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Cursor from `next` of the previous page."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "Upgrades"
+      summary: "Start a major upgrade"
+      description: "Copies the cluster to another one by logical replication, and then awaits the cutover. DDL is rejected until the upgrade ends. A dry run is the preflight check: it changes nothing, and lists each obstacle with its remedy in `errors`. Cancel an upgrade like any other operation. Requires the `admin` scope for both clusters."
+      operationId: "startUpgrade"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpgradeRequest"
+            example:
+              toCluster: "db18"
+        required: true
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpgradeView"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpgradeView"
+          headers:
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "preflight-failed, cluster-not-ready, wrong-kind-of-cluster or operation-in-progress"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/upgrades/cutover:
+    post:
+      tags:
+      - "Upgrades"
+      summary: "Move the listeners to the new cluster"
+      description: "Compares the data, pauses poolers, fences this cluster, catches up and moves its listeners. The upgrade then waits again. If the step `cutover-N` is `SKIPPED`, this cluster is still serving. Requires the `admin` scope."
+      operationId: "cutOverUpgrade"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CutoverRequest"
+            example:
+              timeLimit: "10s"
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-not-waiting or cluster-not-ready"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/upgrades/finish:
+    post:
+      tags:
+      - "Upgrades"
+      summary: "Finish a major upgrade"
+      description: "Ends the reverse replication, after which no rollback is possible, and allows DDL on the new cluster. This cluster keeps its data and its backups, and rejects writes. Requires the `admin` scope."
+      operationId: "finishUpgrade"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-not-waiting"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/upgrades/rollback:
+    post:
+      tags:
+      - "Upgrades"
+      summary: "Move the listeners back to this cluster"
+      description: "A cutover in the other direction, which keeps the writes that were made on the new cluster. The upgrade then waits for another cutover, or its cancellation. Requires the `admin` scope."
+      operationId: "rollBackUpgrade"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CutoverRequest"
+            example:
+              timeLimit: "10s"
+              skipComparison: true
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-not-waiting or cluster-not-ready"
           content:
             application/problem+json:
               schema:
@@ -10523,6 +10867,19 @@ components:
       required:
       - "allowedOrigins"
       description: "The cross-origin requests that a route allows (Fetch Standard, \"CORS protocol\")."
+    CutoverRequest:
+      type: "object"
+      properties:
+        timeLimit:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "How long writes may pause. If the other cluster is not ready by then, the serving one resumes. Defaults to `10s`."
+        skipComparison:
+          type: "boolean"
+          description: "Whether the last data comparison is enough. It is not if the primary of either cluster has changed since. Defaults to `false`."
+      description: "A request to move the listeners of an upgrade, in either direction."
     DataLossExposure:
       type: "object"
       properties:
@@ -15706,6 +16063,11 @@ components:
           items:
             type: "string"
           description: "Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none."
+        servedBy:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster to which an upgrade has moved the listeners. Absent if they lead to this cluster."
       description: "The primary of a cluster."
     PrimaryStatusBlocked:
       type: "object"
@@ -19241,6 +19603,29 @@ components:
             $ref: "#/components/schemas/Grant"
           description: "Scopes that apply only to clusters with certain labels."
       description: "The name and permissions of a token's holder."
+    UpgradeRequest:
+      type: "object"
+      properties:
+        toCluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Empty PostgreSQL cluster that runs the new major version."
+      required:
+      - "toCluster"
+      description: "A request to upgrade a cluster."
+    UpgradeView:
+      type: "object"
+      properties:
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "Operation that carries out the upgrade. Its parameter `serving` names the cluster that accepts writes."
+        warnings:
+          type: "array"
+          items:
+            type: "string"
+          description: "What the preflight check found that does not prevent the upgrade."
+      description: "An upgrade that has passed the preflight check."
     VerificationReport:
       type: "object"
       properties:

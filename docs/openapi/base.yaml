@@ -27,6 +27,7 @@ tags:
   - {name: Failover, description: "Inspect or replace a primary, and read failover reports."}
   - {name: PostgreSQL, description: Manage server configuration and reinitialize standbys.}
   - {name: Backups, description: "Take and verify backups, and see which times are recoverable."}
+  - {name: Upgrades, description: "Blue-green major upgrades of PostgreSQL."}
   - {name: Restores, description: "Restore to a point in time, in place or as a new cluster."}
   - {name: Spares, description: Manage the spare nodes of N+1 clusters.}
   - {name: Routing controls, description: Turn traffic to a region on or off.}

@@ -128,6 +128,12 @@ operations:
   # Without confirm, the example is accepted only as a dry run.
   startRestore:
     body: {cluster: db, target: {}}
+  startUpgrade:
+    body: {toCluster: db18}
+  cutOverUpgrade:
+    body: {timeLimit: 10s}
+  rollBackUpgrade:
+    body: {timeLimit: 10s, skipComparison: true}
   approveRestore:
     setup: [restore]
     body: {confirm: db}

@@ -1,0 +1,263 @@
+package dev.holdfast.failover.upgrade;
+
+import dev.holdfast.api.upgrade.ServerInventory;
+import dev.holdfast.api.upgrade.ServerInventory.Capacity;
+import dev.holdfast.api.upgrade.ServerInventory.Database;
+import dev.holdfast.api.upgrade.ServerInventory.Extension;
+import dev.holdfast.api.upgrade.UpgradeObstacle;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.objects.DatabaseSpec;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Decides whether one cluster can be upgraded to another. Has no side effects. */
+final class Preflight {
+
+    /** Its subscribers report the errors of their workers. */
+    private static final int MIN_TARGET_VERSION = 15;
+
+    /** The initial copy uses a slot and a WAL sender for each table that it is copying. */
+    private static final int COPY_SLOTS = 2;
+
+    /** One cluster, with its secrets resolved in {@code spec}. */
+    record Side(ClusterId id, PostgresClusterSpec spec, int nodes, ServerInventory server) {}
+
+    /** The upgrade can start if there are no obstacles. */
+    record Result(List<UpgradeObstacle> obstacles, List<String> warnings) {}
+
+    private final Side source;
+    private final Side target;
+    private final List<UpgradeObstacle> obstacles = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    private Preflight(Side source, Side target) {
+        this.source = source;
+        this.target = target;
+    }
+
+    static Result check(Side source, Side target) {
+        Preflight preflight = new Preflight(source, target);
+        preflight.obstacles.addAll(source.server().obstacles());
+        preflight.warnings.addAll(source.server().warnings());
+        preflight.checkVersions();
+        preflight.checkReplication(source, 0);
+        preflight.checkReplication(target, 1);
+        preflight.checkDatabases();
+        preflight.checkRoles();
+        preflight.checkParameters();
+        preflight.checkDiskSpace();
+        preflight.checkDeclarations();
+        return new Result(List.copyOf(preflight.obstacles), List.copyOf(preflight.warnings));
+    }
+
+    private void rejectIf(boolean condition, String type, String message) {
+        if (condition) {
+            obstacles.add(new UpgradeObstacle(type, message));
+        }
+    }
+
+    private void warnIf(boolean condition, String message) {
+        if (condition) {
+            warnings.add(message);
+        }
+    }
+
+    private void checkVersions() {
+        int from = source.server().majorVersion();
+        int to = target.server().majorVersion();
+        int minimum = Math.max(from, MIN_TARGET_VERSION);
+        rejectIf(
+                to < minimum,
+                "version",
+                "Cluster %s must run PostgreSQL %d or later (got %d). Create it again with that version."
+                        .formatted(target.id(), minimum, to));
+        warnIf(to == from, "Both clusters run PostgreSQL " + to + ".");
+        rejectIf(
+                !target.server().missingPrograms().isEmpty(),
+                "programs",
+                "The primary of cluster %s lacks %s. Install PostgreSQL's client programs next to postgres."
+                        .formatted(target.id(), target.server().missingPrograms()));
+    }
+
+    /** Each cluster is a publisher and a subscriber in turn. */
+    private void checkReplication(Side side, int copyWorkers) {
+        Capacity capacity = side.server().capacity();
+        int databases = source.server().databases().size();
+        rejectIf(
+                !capacity.logicalWal(),
+                "wal-level",
+                "Cluster %s must run with wal_level = logical. Declare that parameter, and wait until it is in effect."
+                        .formatted(side.id()));
+        rejectIf(
+                Math.min(capacity.freeSlots(), capacity.freeWalSenders()) < databases + COPY_SLOTS,
+                "replication-limits",
+                ("Cluster %s needs %d free replication slots and WAL senders (got %d and %d). Raise max_replication_slots and"
+                                + " max_wal_senders, and on PostgreSQL 18 max_active_replication_origins.")
+                        .formatted(side.id(), databases + COPY_SLOTS, capacity.freeSlots(), capacity.freeWalSenders()));
+        rejectIf(
+                capacity.workers() < databases + copyWorkers,
+                "replication-limits",
+                "Cluster %s needs %d logical replication workers (got %d). Raise max_logical_replication_workers and max_worker_processes."
+                        .formatted(side.id(), databases + copyWorkers, capacity.workers()));
+        rejectIf(
+                side.nodes() > 1 && side.spec().failover().durability() != FailoverPolicy.Durability.QUORUM,
+                "durability",
+                "A failover of cluster %s could lose the fence. Set failover.durability to QUORUM until the upgrade has ended."
+                        .formatted(side.id()));
+    }
+
+    private void checkDatabases() {
+        Map<String, Database> sources =
+                source.server().databases().stream().collect(Collectors.toMap(Database::name, database -> database));
+        for (Database existing : target.server().databases()) {
+            String subject = "Database " + existing.name() + " on cluster " + target.id();
+            Database original = sources.get(existing.name());
+            rejectIf(
+                    original == null,
+                    "target-not-empty",
+                    subject + " does not exist on the source. Remove its declaration and drop it.");
+            rejectIf(
+                    !existing.empty(),
+                    "target-not-empty",
+                    subject + " is not empty. Drop its objects, or create the cluster again.");
+            if (original != null
+                    && !original.locale().equals(existing.locale())
+                    && !(original.empty() && original.name().equals("postgres"))) {
+                obstacles.add(new UpgradeObstacle(
+                        "locale",
+                        "%s has %s, but the source has %s. Create the cluster again with the same initdb settings."
+                                .formatted(subject, existing.locale(), original.locale())));
+            }
+        }
+        source.server()
+                .databases()
+                .forEach(database -> database.extensions().forEach(extension -> checkExtension(database, extension)));
+    }
+
+    private void checkExtension(Database database, Extension extension) {
+        String subject = "Extension " + extension.name() + " of database " + database.name();
+        String available = target.server().availableExtensions().get(extension.name());
+        rejectIf(
+                available == null,
+                "extensions",
+                "%s is not available on cluster %s. Install it on all nodes, or drop it."
+                        .formatted(subject, target.id()));
+        rejectIf(
+                available != null && extension.hasTables() && !available.equals(extension.version()),
+                "extensions",
+                "%s has tables, so it needs the same version on both clusters (got %s and %s). Run ALTER EXTENSION ... UPDATE on the source."
+                        .formatted(subject, extension.version(), available));
+    }
+
+    /** The upgrade copies the source's roles, and a different declaration would change them back. */
+    private void checkRoles() {
+        Set<String> extra = new TreeSet<>(target.server().roles());
+        extra.addAll(target.spec().roles().keySet());
+        extra.removeAll(source.server().roles());
+        rejectIf(
+                !extra.isEmpty(),
+                "roles",
+                "The roles %s of cluster %s do not exist on the source. Create them there, or remove them."
+                        .formatted(extra, target.id()));
+        target.spec()
+                .roles()
+                .forEach((name, role) -> rejectIf(
+                        !extra.contains(name)
+                                && !role.equals(source.spec().roles().get(name)),
+                        "roles",
+                        "Cluster %s must declare roles.%s exactly as cluster %s does, with the same password, or not at all."
+                                .formatted(target.id(), name, source.id())));
+        target.spec()
+                .databases()
+                .forEach((name, database) -> rejectIf(
+                        database.owner().isPresent()
+                                && !database.owner()
+                                        .equals(Optional.ofNullable(source.spec()
+                                                        .databases()
+                                                        .get(name))
+                                                .flatMap(DatabaseSpec::owner)),
+                        "roles",
+                        "Cluster %s must declare databases.%s.owner as cluster %s does, or not at all."
+                                .formatted(target.id(), name, source.id())));
+    }
+
+    private void checkParameters() {
+        List<String> missing = new ArrayList<>();
+        List<String> different = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
+        new TreeMap<>(source.server().parameters()).forEach((name, parameter) -> {
+            ServerInventory.Parameter other = target.server().parameters().get(name);
+            if (other != null && (other.declared() || other.value().equals(parameter.value()))) {
+                return;
+            }
+            if (!name.contains(".") && !target.server().knownParameters().contains(name)) {
+                removed.add(name);
+            } else {
+                (parameter.declared() ? missing : different).add(name);
+            }
+        });
+        rejectIf(
+                !missing.isEmpty(),
+                "parameters",
+                "Cluster %s does not set the source's parameters %s. Declare them, with the same or another value."
+                        .formatted(target.id(), missing));
+        warnIf(
+                !different.isEmpty(),
+                "The source's postgresql.conf has other values for %s than cluster %s. Declare those that matter."
+                        .formatted(different, target.id()));
+        warnIf(
+                !removed.isEmpty(),
+                "PostgreSQL %d no longer has the parameters %s."
+                        .formatted(target.server().majorVersion(), removed));
+    }
+
+    /** The target also writes the copy to its WAL, and the source retains its WAL during the copy. */
+    private void checkDiskSpace() {
+        long size =
+                source.server().databases().stream().mapToLong(Database::bytes).sum();
+        long needed = size + size / 2;
+        long free = target.server().capacity().freeBytes();
+        rejectIf(
+                free < needed,
+                "disk-space",
+                "The primary of cluster %s needs %d MB of free space (got %d MB). Enlarge the volumes of all its nodes."
+                        .formatted(target.id(), needed >> 20, free >> 20));
+        warnIf(
+                source.server().capacity().freeBytes() < size / 4,
+                "The source has only %d MB free for the WAL that it retains during the copy."
+                        .formatted(source.server().capacity().freeBytes() >> 20));
+    }
+
+    private void checkDeclarations() {
+        rejectIf(
+                source.spec().listeners().readWrite().isEmpty(),
+                "listeners",
+                "Cluster %s has no read-write listener to move. Declare listeners.readWrite, and connect the applications to it."
+                        .formatted(source.id()));
+        rejectIf(
+                source.spec().backup().isPresent() && target.spec().backup().isEmpty(),
+                "backups",
+                "Cluster %s has backups, and cluster %s has none. Declare its backup."
+                        .formatted(source.id(), target.id()));
+        warnIf(
+                target.spec().listeners().ports().isEmpty(),
+                "Cluster %s has no listener on which to preview the copy.".formatted(target.id()));
+        warnIf(target.nodes() < source.nodes(), "Cluster %s has fewer nodes than the source.".formatted(target.id()));
+        warnIf(!target.spec().hba().equals(source.spec().hba()), "The two clusters declare different hba records.");
+        warnIf(
+                source.spec().publish().isPresent(),
+                "The cutover moves only the listeners, and not the endpoints that cluster %s publishes."
+                        .formatted(source.id()));
+        warnIf(
+                !source.spec().poolers().isEmpty() && target.spec().poolers().isEmpty(),
+                "Cluster %s declares no poolers, so its switchovers will not pause PgBouncer.".formatted(target.id()));
+    }
+}

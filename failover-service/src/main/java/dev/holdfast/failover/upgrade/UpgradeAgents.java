@@ -1,0 +1,124 @@
+package dev.holdfast.failover.upgrade;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.upgrade.InventoryRequest;
+import dev.holdfast.api.upgrade.ServerInventory;
+import dev.holdfast.api.upgrade.UpgradeAgentApi;
+import dev.holdfast.api.upgrade.UpgradeTask;
+import dev.holdfast.api.upgrade.UpgradeTaskRequest;
+import dev.holdfast.api.upgrade.UpgradeTaskStatus;
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.objects.RoleSpec;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.secret.SecretFileException;
+import dev.holdfast.platform.secret.SecretFiles;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.springframework.web.client.RestClientException;
+
+/** Calls the agents of the two primaries of an upgrade. Every method blocks. Thread-safe. */
+final class UpgradeAgents {
+
+    /** A task, and the primary that runs it. */
+    record Call(Node node, UpgradeTaskRequest request) {}
+
+    private final ClusterStateStore store;
+    private final Function<Endpoint, UpgradeAgentApi> inspectors;
+    private final Function<Endpoint, UpgradeAgentApi> agents;
+    private final SecretFiles secrets;
+
+    /** @param inspectors creates clients with a longer timeout than {@code agents} */
+    UpgradeAgents(
+            ClusterStateStore store,
+            Function<Endpoint, UpgradeAgentApi> inspectors,
+            Function<Endpoint, UpgradeAgentApi> agents,
+            SecretFiles secrets) {
+        this.store = store;
+        this.inspectors = inspectors;
+        this.agents = agents;
+        this.secrets = secrets;
+    }
+
+    /**
+     * Inspects both primaries, and changes nothing.
+     *
+     * @throws ProblemException with {@code cluster-not-ready} if either cannot be inspected
+     */
+    Preflight.Result preflight(ClusterId source, ClusterId target) {
+        return Preflight.check(inspect(source), inspect(target));
+    }
+
+    private Preflight.Side inspect(ClusterId id) {
+        ClusterSnapshot cluster = store.read(view -> FailoverCommands.requirePostgresCluster(view, id));
+        Node primary = BackupOperations.primaryNode(cluster)
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.CLUSTER_NOT_READY, "Cluster " + id + " has no primary."));
+        PostgresClusterSpec spec =
+                cluster.cluster().spec().as(PostgresClusterSpec.class).orElseThrow();
+        Map<String, RoleSpec> roles = new TreeMap<>();
+        try {
+            spec.roles().forEach((name, role) -> roles.put(name, secrets.resolve(role)));
+            ServerInventory server = inspectors
+                    .apply(primary.failover().agent().orElseThrow())
+                    .inspect(new InventoryRequest(id, primary.id()));
+            return new Preflight.Side(id, spec.withRoles(roles), cluster.nodes().size(), server);
+        } catch (SecretFileException e) {
+            throw new ProblemException(
+                    ProblemCode.CLUSTER_NOT_READY, "Cannot read a password of cluster " + id + ": " + e.getMessage());
+        } catch (RestClientException e) {
+            throw new ProblemException(
+                    ProblemCode.CLUSTER_NOT_READY, "Cannot inspect " + primary.id() + ": " + CallFailures.describe(e));
+        }
+    }
+
+    /** Addresses the task to the current primary of the cluster; empty if it has none. */
+    static Optional<Call> call(
+            StateView view, OperationId id, Upgrade upgrade, ClusterId cluster, UpgradeTask task, String step) {
+        ClusterId other = cluster.equals(upgrade.source()) ? upgrade.target() : upgrade.source();
+        return primaryOf(view, cluster)
+                .map(node -> new Call(
+                        node,
+                        new UpgradeTaskRequest(
+                                cluster,
+                                node.id(),
+                                id.value(),
+                                step,
+                                task,
+                                upgrade.attempt(),
+                                upgrade.stream(),
+                                primaryOf(view, other).map(Node::address),
+                                view.resource(UpgradePassword.TYPE, upgrade.source())
+                                        .map(UpgradePassword::password))));
+    }
+
+    private static Optional<Node> primaryOf(StateView view, ClusterId cluster) {
+        return view.clusterSnapshot(cluster).flatMap(BackupOperations::primaryNode);
+    }
+
+    /** Starts or polls the task. A missing primary and a failed call count as failures of the task. */
+    UpgradeTaskStatus run(ClusterId cluster, Optional<Call> call) {
+        if (call.isEmpty()) {
+            return new UpgradeTaskStatus(UpgradeTaskStatus.State.FAILED, "Cluster " + cluster + " has no primary.");
+        }
+        Node node = call.get().node();
+        try {
+            return agents.apply(node.failover().agent().orElseThrow())
+                    .run(call.get().request());
+        } catch (RestClientException e) {
+            return new UpgradeTaskStatus(UpgradeTaskStatus.State.FAILED, JobClient.describeFailure(node, e) + ".");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.holdfast.failover.upgrade;
+
+import dev.holdfast.api.upgrade.UpgradeAgentApi;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.operation.OperationTypes;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
+import dev.holdfast.platform.store.ClusterStateStore;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.client.RestClient;
+
+/** Configures the operation type of major upgrades. */
+@Configuration(proxyBeanMethods = false)
+class UpgradeConfiguration {
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+    /** An agent responds after a second at the latest. A cutover can exceed its time limit by one such timeout. */
+    private static final Duration TASK_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration INVENTORY_TIMEOUT = Duration.ofSeconds(12);
+    private static final int PASSWORD_BYTES = 32;
+
+    @Bean
+    UpgradeAgents upgradeAgents(
+            ClusterStateStore store, RestClient.Builder builder, Credentials credentials, SecretFiles secrets) {
+        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
+        Map<Endpoint, UpgradeAgentApi> agents = new ConcurrentHashMap<>();
+        return new UpgradeAgents(
+                store,
+                address -> clients.agentClient(UpgradeAgentApi.class, address, INVENTORY_TIMEOUT),
+                address -> agents.computeIfAbsent(
+                        address, _ -> clients.agentClient(UpgradeAgentApi.class, address, TASK_TIMEOUT, secrets)),
+                secrets);
+    }
+
+    @Bean
+    OperationTypes upgradeOperationTypes(
+            ReconcilerRuntime runtime, UpgradeAgents agents, SecretFiles secrets, ExecutorService operationCalls) {
+        UpgradeClients clients = new UpgradeClients(
+                runtime.store(), agents, secrets, runtime.nanoClock(), UpgradeConfiguration::newPassword);
+        return new OperationTypes(
+                Map.of(Upgrade.TYPE, operation -> new UpgradeHandler(clients, operationCalls, operation.id())));
+    }
+
+    private static Secret newPassword() {
+        byte[] bytes = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return Secret.of(HexFormat.of().formatHex(bytes));
+    }
+}

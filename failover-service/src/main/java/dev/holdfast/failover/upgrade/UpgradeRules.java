@@ -1,0 +1,241 @@
+package dev.holdfast.failover.upgrade;
+
+import dev.holdfast.api.upgrade.UpgradeTask;
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.operation.OperationDefinition;
+import dev.holdfast.platform.operation.OperationRules;
+import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.operation.StepHandler;
+import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.operation.polling.PolledStep;
+import dev.holdfast.platform.operation.polling.StepCall;
+import dev.holdfast.platform.operation.polling.StepCalls;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The steps of an upgrade. Whenever it stops, the serving cluster stays the same, and both are cleaned up. */
+final class UpgradeRules implements OperationRules<StepCall> {
+
+    /** Copies, comparisons and approvals take as long as they need. A step that keeps failing ends much earlier. */
+    private static final Duration TIMEOUT = Duration.ofDays(365);
+
+    /** A subscriber that cannot keep up would otherwise start the cutover at an unexpected time. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofHours(1);
+
+    private static final int BACKUP_ATTEMPTS = 3;
+
+    private final UpgradeHandler handler;
+    private final StateView view;
+    private final StepGraph graph;
+    private final StepCalls calls;
+    private final Upgrade upgrade;
+
+    UpgradeRules(UpgradeHandler handler, StateView view, StepGraph graph, StepCalls calls) {
+        this.handler = handler;
+        this.view = view;
+        this.graph = graph;
+        this.calls = calls;
+        this.upgrade = Upgrade.of(graph.operation());
+    }
+
+    @Override
+    public StepHandler<StepCall> handler(OperationStep step) {
+        return new Step(step, polled(step));
+    }
+
+    private PolledStep polled(OperationStep step) {
+        ClusterId serving = upgrade.serving();
+        ClusterId subscriber = upgrade.subscriber();
+        return switch (step.kind()) {
+            case UpgradeOperations.PREPARE ->
+                step(step, "Freezing the schema, and publishing the tables.", () -> handler.prepare(step));
+            case UpgradeOperations.COPY_SCHEMA ->
+                step(step, "Copying roles and schemas.", () -> handler.replicate(step, UpgradeTask.COPY_SCHEMA));
+            case UpgradeOperations.COPY_DATA ->
+                step(step, "Copying the tables.", () -> handler.replicate(step, UpgradeTask.COPY_DATA));
+            case UpgradeOperations.ANALYZE ->
+                step(step, "Collecting statistics.", () -> handler.replicate(step, UpgradeTask.ANALYZE));
+            case UpgradeOperations.AWAIT_STANDBYS ->
+                step(
+                        step,
+                        "Waiting for the standbys of cluster " + subscriber + ".",
+                        () -> handler.awaitStandbys(step));
+            case UpgradeOperations.BACK_UP ->
+                step(step, "Taking a backup of cluster " + subscriber + ".", Optional::empty)
+                        .withMaxAttempts(BACKUP_ATTEMPTS)
+                        .withSkipReason(Optional.of("Cluster " + subscriber + " declares no backups.")
+                                .filter(_ -> view.cluster(subscriber)
+                                        .flatMap(BackupOperations::location)
+                                        .isEmpty()));
+            case UpgradeOperations.COMPARE -> step(step, "Comparing the data.", () -> handler.compare(step));
+            case UpgradeOperations.AWAIT_APPROVAL -> step(step, invitation(), () -> handler.monitor(step));
+            case UpgradeOperations.CATCH_UP ->
+                afterSuccess(step(step, "Catching up before the pause.", () -> handler.catchUp(step)))
+                        .withTimeout(CATCH_UP_TIMEOUT)
+                        .withOptional(true);
+            case UpgradeOperations.CUTOVER, UpgradeOperations.ROLLBACK ->
+                afterSuccess(step(
+                                step,
+                                "Moving the listeners to cluster " + subscriber + ".",
+                                () -> handler.moveListeners(step)))
+                        .withNeeded(step.attempts() > 0);
+            case UpgradeOperations.FOLLOW ->
+                step(
+                                step,
+                                "Letting cluster " + subscriber + " follow cluster " + serving + ".",
+                                () -> handler.follow(step))
+                        .withSkipReason(Optional.of("Nothing has changed.")
+                                .filter(_ -> upgrade.attemptOf(step.dependsOn().getFirst())
+                                        .isEmpty()));
+            case UpgradeOperations.CLEAN_UP_SERVING -> cleanUp(step, serving, UpgradeTask.CLEAN_UP);
+            // The target of a finished upgrade does not need the source, which may have been shut down.
+            case UpgradeOperations.CLEAN_UP_SUBSCRIBER ->
+                cleanUp(step, subscriber, upgrade.isCutOver() ? UpgradeTask.RETIRE : UpgradeTask.DISCARD)
+                        .withOptional(upgrade.isCutOver());
+            default -> throw new IllegalArgumentException("Unknown step " + step.kind());
+        };
+    }
+
+    private PolledStep step(OperationStep step, String detail, Supplier<Optional<StepResult>> call) {
+        return PolledStep.of(graph, step, calls, detail, TIMEOUT, call)
+                .withSkipReason(upgrade.rollbackLost().map(_ -> "A rollback is no longer possible."));
+    }
+
+    /** Skips the step unless the one before it has succeeded, and repeats the reason. */
+    private PolledStep afterSuccess(PolledStep polled) {
+        OperationStep previous =
+                graph.step(polled.step().dependsOn().getFirst()).orElseThrow();
+        return polled.withSkipReason(
+                Optional.of(previous.detail()).filter(_ -> previous.state() != StepState.SUCCEEDED));
+    }
+
+    private PolledStep cleanUp(OperationStep step, ClusterId cluster, UpgradeTask task) {
+        return PolledStep.of(
+                        graph,
+                        step,
+                        calls,
+                        "Cleaning up cluster " + cluster + ".",
+                        TIMEOUT,
+                        () -> handler.cleanUp(step, cluster, task))
+                .withNeeded(true);
+    }
+
+    private String invitation() {
+        return upgrade.isCutOver()
+                ? "Cluster " + upgrade.target() + " is serving. Finish the upgrade, or roll back."
+                : "Cluster " + upgrade.source() + " is serving. Cut over, or cancel the upgrade.";
+    }
+
+    @Override
+    public String describeSuccess() {
+        return describeSubject()
+                + upgrade.rollbackLost()
+                        .map(reason ->
+                                " The upgrade finished by itself, because a rollback was no longer possible. " + reason)
+                        .orElse("");
+    }
+
+    @Override
+    public String describeSubject() {
+        if (view.cluster(upgrade.serving()).isEmpty()) {
+            return "Cluster %s was deleted while it was serving. Cluster %s has what it had received; see \"Failures\" in the upgrade guide."
+                    .formatted(upgrade.serving(), upgrade.subscriber());
+        }
+        String state = upgrade.isCutOver()
+                ? "Cluster %s is serving. Cluster %s keeps its data, and rejects writes."
+                        .formatted(upgrade.target(), upgrade.source())
+                : "Cluster %s is serving, and has all data. Cluster %s keeps an outdated copy, which is closed to applications."
+                        .formatted(upgrade.source(), upgrade.target());
+        return state
+                + leftover(UpgradeOperations.CLEAN_UP_SERVING, upgrade.serving())
+                + leftover(UpgradeOperations.CLEAN_UP_SUBSCRIBER, upgrade.subscriber());
+    }
+
+    private String leftover(String step, ClusterId cluster) {
+        return graph.step(step).orElseThrow().state() == StepState.SUCCEEDED
+                ? ""
+                : " Objects of the upgrade may remain in cluster " + cluster
+                        + "; the upgrade guide shows how to remove them.";
+    }
+
+    /** Adds progress, the approval and the backup to a polled step. */
+    private final class Step implements StepHandler<StepCall> {
+
+        private final OperationStep step;
+        private final PolledStep polled;
+
+        Step(OperationStep step, PolledStep polled) {
+            this.step = step;
+            this.polled = polled;
+        }
+
+        @Override
+        public Duration timeout() {
+            return polled.timeout();
+        }
+
+        @Override
+        public Optional<StepResult> evaluate() {
+            return polled.evaluate();
+        }
+
+        @Override
+        public StepResult onTimeout() {
+            return polled.onTimeout();
+        }
+
+        @Override
+        public Optional<StepCall> action() {
+            return polled.action();
+        }
+
+        @Override
+        public String runningDetail() {
+            return polled.runningDetail();
+        }
+
+        @Override
+        public Optional<String> progress() {
+            return handler.detailOf(step).map(detail -> requiresApproval() ? runningDetail() + " " + detail : detail);
+        }
+
+        @Override
+        public Optional<String> skipReason() {
+            return polled.skipReason();
+        }
+
+        @Override
+        public boolean requiresApproval() {
+            return step.kind().equals(UpgradeOperations.AWAIT_APPROVAL);
+        }
+
+        @Override
+        public int maxAttempts() {
+            return polled.maxAttempts();
+        }
+
+        @Override
+        public Duration retryDelay() {
+            return polled.retryDelay();
+        }
+
+        @Override
+        public boolean isNeededWhenStopping() {
+            return polled.needed();
+        }
+
+        @Override
+        public Optional<Supplier<OperationDefinition>> child() {
+            return step.kind().equals(UpgradeOperations.BACK_UP)
+                    ? Optional.of(
+                            () -> BackupOperations.backUp(view, upgrade.target(), BackupType.FULL, Optional.empty()))
+                    : Optional.empty();
+        }
+    }
+}

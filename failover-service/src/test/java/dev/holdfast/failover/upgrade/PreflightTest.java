@@ -1,0 +1,152 @@
+package dev.holdfast.failover.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.json.StoredFormat;
+import dev.holdfast.api.upgrade.ServerInventory;
+import dev.holdfast.api.upgrade.ServerInventory.Capacity;
+import dev.holdfast.api.upgrade.ServerInventory.Database;
+import dev.holdfast.api.upgrade.ServerInventory.Extension;
+import dev.holdfast.api.upgrade.ServerInventory.Parameter;
+import dev.holdfast.api.upgrade.UpgradeObstacle;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class PreflightTest {
+
+    private static final long GB = 1L << 30;
+    private static final Database SHOP =
+            new Database("shop", "C", 2 * GB, false, List.of(new Extension("postgis", "3.5", true)));
+    private static final Database EMPTY_SHOP = new Database("shop", "C", 0, true, List.of());
+
+    private static final ServerInventory SOURCE = new ServerInventory(
+            15,
+            List.of(SHOP),
+            Set.of("shop"),
+            Map.of("work_mem", new Parameter("64MB", true)),
+            Set.of("work_mem", "timezone"),
+            Map.of("postgis", "3.5"),
+            List.of(),
+            new Capacity(true, 3, 3, 2, 3 * GB),
+            List.of(),
+            List.of());
+    private static final ServerInventory TARGET = SOURCE.withMajorVersion(18).withDatabases(List.of(EMPTY_SHOP));
+
+    private static final String ROLE = "'roles': {'shop': {'password': 'SECRET'}}";
+
+    private static Preflight.Side side(String id, String fields, ServerInventory server) {
+        String json = "{'type': 'POSTGRESQL', 'listeners': {'readWrite': 5432}, " + fields + "}";
+        return new Preflight.Side(
+                new ClusterId(id),
+                (PostgresClusterSpec) HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterSpec.class),
+                3,
+                server);
+    }
+
+    private static Preflight.Result check(String targetFields, ServerInventory target) {
+        return Preflight.check(side("db", ROLE, SOURCE), side("db18", targetFields, target));
+    }
+
+    @Test
+    void passesWithExactlyEnoughCapacity() {
+        assertThat(check(ROLE, TARGET)).isEqualTo(new Preflight.Result(List.of(), List.of()));
+    }
+
+    static List<Arguments> obstacles() {
+        return List.of(
+                argumentSet("older version", ROLE, TARGET.withMajorVersion(14), "version"),
+                argumentSet("no pg_dump", ROLE, TARGET.withMissingPrograms(List.of("pg_dump")), "programs"),
+                argumentSet("wal_level", ROLE, TARGET.withCapacity(new Capacity(false, 3, 3, 2, 3 * GB)), "wal-level"),
+                argumentSet(
+                        "slots", ROLE, TARGET.withCapacity(new Capacity(true, 2, 3, 2, 3 * GB)), "replication-limits"),
+                argumentSet(
+                        "senders",
+                        ROLE,
+                        TARGET.withCapacity(new Capacity(true, 3, 2, 2, 3 * GB)),
+                        "replication-limits"),
+                argumentSet(
+                        "workers",
+                        ROLE,
+                        TARGET.withCapacity(new Capacity(true, 3, 3, 1, 3 * GB)),
+                        "replication-limits"),
+                argumentSet("disk", ROLE, TARGET.withCapacity(new Capacity(true, 3, 3, 2, 3 * GB - 1)), "disk-space"),
+                argumentSet("data", ROLE, TARGET.withDatabases(List.of(SHOP)), "target-not-empty"),
+                argumentSet(
+                        "other database",
+                        ROLE,
+                        TARGET.withDatabases(List.of(new Database("x", "C", 0, true, List.of()))),
+                        "target-not-empty"),
+                argumentSet(
+                        "locale",
+                        ROLE,
+                        TARGET.withDatabases(List.of(new Database("shop", "de", 0, true, List.of()))),
+                        "locale"),
+                argumentSet("no extension", ROLE, TARGET.withAvailableExtensions(Map.of()), "extensions"),
+                argumentSet(
+                        "extension version",
+                        ROLE,
+                        TARGET.withAvailableExtensions(Map.of("postgis", "3.6")),
+                        "extensions"),
+                argumentSet("other role", ROLE, TARGET.withRoles(Set.of("extra")), "roles"),
+                argumentSet("other password", ROLE.replace("SECRET", "SECRET2"), TARGET, "roles"),
+                argumentSet("other owner", "'databases': {'shop': {'owner': 'shop'}}", TARGET, "roles"),
+                argumentSet(
+                        "parameter",
+                        ROLE,
+                        TARGET.withParameters(Map.of("work_mem", new Parameter("4MB", false))),
+                        "parameters"),
+                argumentSet("async", "'failover': {'durability': 'ASYNC'}", TARGET, "durability"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("obstacles")
+    void namesTheObstacle(String targetFields, ServerInventory target, String type) {
+        assertThat(check(targetFields, target).obstacles()).singleElement().satisfies(obstacle -> {
+            assertThat(obstacle.type()).isEqualTo(type);
+            assertThat(obstacle.message()).doesNotContain("SECRET");
+        });
+    }
+
+    @Test
+    void onlyWarnsAboutParametersThatWereRemovedOrNotDeclared() {
+        ServerInventory source = SOURCE.withParameters(Map.of(
+                "work_mem",
+                new Parameter("1GB", true),
+                "old_snapshot_threshold",
+                new Parameter("1h", true),
+                "timezone",
+                new Parameter("CET", false)));
+
+        Preflight.Result result = Preflight.check(side("db", ROLE, source), side("db18", ROLE, TARGET));
+
+        assertThat(result.obstacles()).isEmpty();
+        assertThat(String.join(" ", result.warnings()))
+                .contains("[timezone]", "no longer has the parameters [old_snapshot_threshold]");
+    }
+
+    @Test
+    void requiresBackupsOfTheTargetIfTheSourceHasThem() {
+        assertThat(Preflight.check(
+                                side("db", ROLE + ", 'backup': {'repository': {'directory': '/b'}}", SOURCE),
+                                side("db18", ROLE, TARGET))
+                        .obstacles())
+                .extracting(UpgradeObstacle::type)
+                .containsExactly("backups");
+    }
+
+    @Test
+    void storedFormatsAreUnchanged() throws Exception {
+        StoredFormat.verify(UpgradePassword.TYPE.kind(), UpgradePassword.class);
+        StoredFormat.verify("upgrade", Upgrade.class);
+    }
+}
