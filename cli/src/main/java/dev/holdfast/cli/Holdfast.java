@@ -18,6 +18,7 @@ import dev.holdfast.cli.action.RestoreCommand;
 import dev.holdfast.cli.action.ResumeCommand;
 import dev.holdfast.cli.action.SnapshotCommand;
 import dev.holdfast.cli.action.SwitchoverCommand;
+import dev.holdfast.cli.action.UpgradeCommand;
 import dev.holdfast.cli.action.VerifyCommand;
 import dev.holdfast.cli.action.WaitCommand;
 import dev.holdfast.cli.alert.AcknowledgeCommand;
@@ -171,6 +172,7 @@ public final class Holdfast {
                 new SnapshotCommand(session),
                 new VerifyCommand(session),
                 new RestoreCommand(session),
+                new UpgradeCommand(session),
                 new DrillCommand(session),
                 new ExecuteCommand(session),
                 new RunbookCommand(session),

@@ -27,7 +27,7 @@ const DRY_RUN_DELAY_MS = 300;
 let current = null;
 
 export function actionButton(action) {
-  const scope = action.path.startsWith("/restores") ? "ADMIN" : "OPERATE";
+  const scope = /^\/(restores|clusters\/[^/]+\/upgrades)/.test(action.path) ? "ADMIN" : "OPERATE";
   if (!hasScopeFor(scope, /^\/clusters\/([^/]+)/.exec(action.path)?.[1])) {
     return nothing;
   }

@@ -1,5 +1,6 @@
 import { href } from "../router.js";
 import { OPTIONAL_REASON } from "./fields.js";
+import { upgradeActions } from "./upgrades.js";
 
 /** The common part of actions that start an operation: preview its steps, and then show its progress. */
 export const STARTS_OPERATION = {
@@ -25,7 +26,8 @@ export function nodeAction({ id, adminState }) {
     : action("Enable", "enable", `${id} receives traffic again once it is healthy.`);
 }
 
-export function operationActions({ id, steps, cancellable, state }) {
+export function operationActions(operation) {
+  const { id, type, steps, cancellable, state } = operation;
   const confirm = (step) => ({
     label: "Confirm",
     key: step.id,
@@ -37,11 +39,11 @@ export function operationActions({ id, steps, cancellable, state }) {
   const cancel = {
     label: "Cancel operation",
     path: `/operations/${id}/cancel`,
-    description: `No further steps start. A draining or restarting node is returned to service, and a live drill
-        undoes its changes.`,
+    description: `No further steps start. A draining or restarting node is returned to service, a live drill
+        undoes its changes, and an upgrade removes its replication.`,
   };
   return [
-    ...steps.filter((step) => step.awaitingApproval).map(confirm),
+    ...(type === "UPGRADE" ? upgradeActions(operation) : steps.filter((step) => step.awaitingApproval).map(confirm)),
     cancellable && state !== "CANCELLING" && cancel,
   ];
 }

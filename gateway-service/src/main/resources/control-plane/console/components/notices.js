@@ -91,8 +91,10 @@ function dependencyNotices({ id, lostDependency }) {
 }
 
 /** Returns the notices about a primary, most urgent first. */
-export function primaryNotices({ blocked, paused, scheduled, durabilityRisks, pendingDataLossChecks }) {
+export function primaryNotices({ blocked, paused, scheduled, durabilityRisks, pendingDataLossChecks, servedBy }) {
   return [
+    servedBy &&
+      notice("info", html`Since an upgrade, this cluster rejects writes, and its listeners lead to ${link("clusters", servedBy)}.`),
     blocked && notice("danger", `Failover blocked: ${blocked.reason} (${blocked.code}). ${blocked.remedy}`),
     paused && notice("warning", `Automatic failover is paused for this cluster ${describePause(paused)}`),
     scheduled &&

@@ -1,5 +1,6 @@
 import { actionButtons } from "../actions/dialog.js";
 import { primaryActions } from "../actions/failovers.js";
+import { startUpgrade } from "../actions/upgrades.js";
 import { clusterAvailabilityCard } from "../components/availability.js";
 import { lineChart } from "../components/chart.js";
 import { failoverTable, phaseBar } from "../components/failovers.js";
@@ -35,6 +36,7 @@ export function clusterPage({ id, status, parameters }) {
   }
   const { primary, spares } = cluster;
   const isPostgres = Boolean(primary?.guaranteed);
+  const upgrade = isPostgres && startUpgrade(cluster, status.clusters);
   const counts = `${formatNumber(cluster.takingTraffic)} of ${plural(cluster.nodes, "node")}
     receiving traffic, ${formatNumber(cluster.healthy)} healthy`;
   const links = html`
@@ -44,7 +46,7 @@ export function clusterPage({ id, status, parameters }) {
   return html`
     ${heading(`Cluster ${id}`, { state: note(counts), actions: links })}
     ${spares && spareNotices(spares)}
-    ${primary && card("Primary", primarySummary(cluster), actionButtons(primaryActions(cluster)))}
+    ${primary && card("Primary", primarySummary(cluster), actionButtons([...primaryActions(cluster), upgrade]))}
     ${isPostgres ? nothing : card("Traffic", trafficCharts(id))}
     ${nodesCard(cluster, parameters, isPostgres ? replication(cluster) : undefined)}
     ${clusterAvailabilityCard(id)}

@@ -23,9 +23,12 @@ export function operationPage({ id }) {
 
 function details(operation) {
   const { cluster, state, startedAt, startedBy, endedAt, progressPercent, outcome, steps } = operation;
+  const upgrade = operation.type === "UPGRADE" ? operation.parameters : undefined;
   const progress = html`
     ${facts({
       Cluster: cluster && link("clusters", cluster),
+      "New cluster": upgrade && link("clusters", upgrade.target),
+      Serving: upgrade?.serving,
       Started: formatTime(startedAt),
       "Started by": startedBy,
       Duration: formatSeconds(Math.round(secondsBetween(startedAt, endedAt))),

@@ -5,8 +5,10 @@ import static dev.holdfast.cli.output.Json.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The state of long-running work, derived from its resource.
@@ -29,6 +31,49 @@ public record Progress(State state, List<String> lines, String summary) {
                 withDetail(
                         "operation/" + text(operation, "id") + " " + text(operation, "state"),
                         text(operation, "outcome")));
+    }
+
+    /**
+     * A request to an upgrade has been carried out when the upgrade waits again, or has ended. It has failed if the data
+     * was not compared, or the listeners did not move.
+     *
+     * @param accepted the operation in the response to the request
+     */
+    static Progress ofUpgrade(JsonNode accepted, JsonNode operation) {
+        List<String> requested =
+                unfinishedSteps(accepted).stream().map(step -> text(step, "id")).toList();
+        ObjectNode own = operation.asObject().deepCopy();
+        own.withArray("steps").removeIf(step -> !requested.contains(text(step, "id")));
+        Progress progress = ofOperation(own);
+        Optional<JsonNode> approval = own.path("steps")
+                .valueStream()
+                .filter(step -> text(step, "kind").equals("await-approval") && step.hasNonNull("startedAt"))
+                .findFirst();
+        Optional<JsonNode> move = own.path("steps")
+                .valueStream()
+                .filter(step -> List.of("cutover", "rollback").contains(text(step, "kind")))
+                .findFirst();
+        boolean hasEnded = operation.hasNonNull("endedAt");
+        if (!hasEnded && approval.isEmpty()) {
+            return progress;
+        }
+        Optional<JsonNode> skipped = own.path("steps")
+                .valueStream()
+                .filter(step -> List.of("compare", "cutover", "rollback").contains(text(step, "kind")))
+                .filter(step -> !text(step, "state").equals("SUCCEEDED"))
+                .findFirst();
+        String summary =
+                hasEnded ? progress.summary() : text(skipped.or(() -> move).orElse(approval.orElseThrow()), "detail");
+        boolean failed = (hasEnded && progress.state() == State.FAILED) || skipped.isPresent();
+        return new Progress(failed ? State.FAILED : State.SUCCEEDED, progress.lines(), summary);
+    }
+
+    static List<JsonNode> unfinishedSteps(JsonNode operation) {
+        return operation
+                .path("steps")
+                .valueStream()
+                .filter(step -> !step.hasNonNull("endedAt"))
+                .toList();
     }
 
     static Progress ofRestore(JsonNode restore) {
@@ -196,6 +241,12 @@ public record Progress(State state, List<String> lines, String summary) {
     }
 
     private static String approvalCommands(String operationId, JsonNode work, JsonNode step) {
+        if (text(work, "type").equals("UPGRADE")) {
+            String upgrade = "\n          holdfast upgrade " + text(work, "cluster");
+            return text(work, "parameters/serving").equals(text(work, "cluster"))
+                    ? upgrade + " --cutover\n          holdfast cancel " + operationId
+                    : upgrade + " --finish" + upgrade + " --rollback";
+        }
         String approve = "\n          holdfast approve " + operationId;
         if (!text(work, "type").equals("RESTORE")) {
             return approve + " --step " + text(step, "id");

@@ -38,6 +38,10 @@ record ClusterWarning(String summary, String remedy, Optional<String> rule) {
             warnings.add(new ClusterWarning(text(primary, "scheduled/by") + " has scheduled a switchover for "
                     + text(primary, "scheduled/at")));
         }
+        if (primary.hasNonNull("servedBy")) {
+            warnings.add(new ClusterWarning("it rejects writes, and its listeners lead to cluster "
+                    + text(primary, "servedBy") + " since an upgrade"));
+        }
         primary.path("durabilityRisks")
                 .forEach(risk -> warnings.add(new ClusterWarning("durability is at risk: " + risk.asString())));
         if (cluster.path("panic").asBoolean(false)) {
