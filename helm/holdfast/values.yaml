@@ -122,6 +122,9 @@ postgresDefaults:
   # The PostgreSQL major version, which selects the image node-agent:TAG-pgVERSION. 0 follows the default of each
   # Holdfast version, which can change, so set it wherever you keep the data.
   postgresVersion: 0
+  # The cluster that is upgraded to this one. Network policies then let the two connect to each other.
+  # See docs/guides/major-upgrades.md.
+  upgradeFrom: ""
   # A complete image reference, to add extensions or to upgrade this cluster separately. Defaults to the node-agent image.
   image: ""
   # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.

@@ -59,8 +59,16 @@ spec:
 {{- if include "holdfast.isStoreSite" . }}
   {{- include "holdfast.networkPolicy" (dict "root" . "component" "etcd" "from" (list "failover") "ports" (list "client" "peer")) }}
 {{- end }}
-{{- range $component := $agents }}
-  {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres" "preview")) }}
+{{- $clusters := include "holdfast.postgresClusters" . | fromYaml }}
+{{- range $id, $cluster := $clusters }}
+  {{- $component := print "pg-" $id }}
+  {{- $peers := append $services $component }}
+  {{- range $otherId, $other := $clusters }}
+    {{- if or (eq $cluster.upgradeFrom $otherId) (eq $other.upgradeFrom $id) }}
+      {{- $peers = append $peers (print "pg-" $otherId) }}
+    {{- end }}
+  {{- end }}
+  {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" $peers "ports" (list "http" "postgres" "preview")) }}
 {{- end }}
 
 {{- include "holdfast.networkPolicy" (dict "root" . "component" "gateway" "from" (append $services "test") "ports" (list "http")) }}

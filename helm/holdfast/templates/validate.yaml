@@ -213,6 +213,9 @@
   {{- if gt (len (printf "%s-pg-%s" $fullname $id)) 52 }}
     {{- fail (printf "%s: the name %s-pg-%s exceeds 52 characters; shorten the ID or set fullnameOverride" $key $fullname $id) }}
   {{- end }}
+  {{- if and $cluster.upgradeFrom (not (hasKey $.Values.postgresClusters $cluster.upgradeFrom)) }}
+    {{- fail (printf "%s.upgradeFrom must name another entry of postgresClusters (got %s); remove it after the upgrade" $key $cluster.upgradeFrom) }}
+  {{- end }}
   {{- if not (dig "listeners" "readWrite" 0 $cluster.postgresql) }}
     {{- fail (printf "%s.postgresql.listeners.readWrite is required: set it to the port that clients use, such as 5432" $key) }}
   {{- end }}
