@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
@@ -48,6 +49,7 @@ public final class CompactInstallation implements AutoCloseable {
     private final ProcessSupervisor supervisor;
     private final ControlApi control;
     private final List<ProcessDefinition> processes = new ArrayList<>();
+    private Map<String, String> storeEnvironment = Map.of();
 
     CompactInstallation(Path directory) throws IOException {
         this(directory, RunningQuickstart.home());
@@ -70,6 +72,7 @@ public final class CompactInstallation implements AutoCloseable {
         supervisor.start(store.processDefinition());
         supervisor.awaitReady(EmbeddedStore.PROCESS, START_TIMEOUT);
         store.createDatabase();
+        storeEnvironment = store.environment();
         CacheTrainer caches = new CacheTrainer(home, data, supervisor, System.out::println);
         Layout layout = new Layout(1, true, true, false);
         Services services =
@@ -98,41 +101,93 @@ public final class CompactInstallation implements AutoCloseable {
      * @return the port of its PostgreSQL server
      */
     public int addEmptyCluster(String cluster) throws Exception {
-        int agentPort = FreePort.find();
-        int serverPort = FreePort.find();
+        return addCluster(
+                        cluster,
+                        List.of(cluster),
+                        Optional.empty(),
+                        Map.of("bootstrap", "RESTORE", "failover", Map.of("durability", "ASYNC")))
+                .getFirst();
+    }
+
+    /**
+     * Starts more agents, and declares them as a cluster with these additional fields.
+     *
+     * @param postgresBinDir empty for the programs of the cluster {@code db}
+     * @return the ports of their PostgreSQL servers
+     */
+    public List<Integer> addCluster(
+            String cluster, List<String> names, Optional<Path> postgresBinDir, Map<String, Object> postgresql)
+            throws Exception {
+        List<Map<String, String>> nodes = new ArrayList<>();
+        List<Integer> serverPorts = new ArrayList<>();
         ProcessDefinition agent = processes.getLast();
-        List<String> command = new ArrayList<>(agent.command());
-        command.addAll(List.of(
-                "--server.port=" + agentPort,
-                "--holdfast.agent.cluster=" + cluster,
-                "--holdfast.agent.node=" + cluster,
-                "--holdfast.agent.state-directory=" + data.subdirectory(cluster).resolve("agent"),
-                "--holdfast.agent.postgres.data-directory=" + node(cluster).data(),
-                "--holdfast.agent.postgres.port=" + serverPort));
-        supervisor.start(new ProcessDefinition(
-                cluster,
-                agentPort,
-                command,
-                agent.environment(),
-                data.logFile(cluster),
-                ReadinessProbe.httpGet(
-                        Http.CLIENT, URI.create("http://127.0.0.1:" + agentPort + "/actuator/health/readiness")),
-                agent.autoRestart(),
-                agent.stopSignal(),
-                agent.stopGrace()));
-        supervisor.awaitReady(cluster, START_TIMEOUT);
-        control.put(
-                "/api/v1/clusters/" + cluster,
-                JSON.writeValueAsString(Map.of(
-                        "type",
-                        "POSTGRESQL",
-                        "bootstrap",
-                        "RESTORE",
-                        "failover",
-                        Map.of("durability", "ASYNC"),
-                        "nodes",
-                        List.of(nodeDeclaration(cluster, serverPort, agentPort)))));
-        return serverPort;
+        for (String name : names) {
+            int agentPort = FreePort.find();
+            serverPorts.add(FreePort.find());
+            List<String> command = new ArrayList<>(agent.command());
+            command.addAll(List.of(
+                    "--server.port=" + agentPort,
+                    "--holdfast.agent.cluster=" + cluster,
+                    "--holdfast.agent.node=" + name,
+                    "--holdfast.agent.state-directory="
+                            + data.subdirectory(name).resolve("agent"),
+                    "--holdfast.agent.postgres.data-directory=" + node(name).data(),
+                    "--holdfast.agent.postgres.port=" + serverPorts.getLast()));
+            postgresBinDir.ifPresent(binDir -> command.add("--holdfast.agent.postgres.bin-dir=" + binDir));
+            supervisor.start(new ProcessDefinition(
+                    name,
+                    agentPort,
+                    command,
+                    agent.environment(),
+                    data.logFile(name),
+                    ReadinessProbe.httpGet(
+                            Http.CLIENT, URI.create("http://127.0.0.1:" + agentPort + "/actuator/health/readiness")),
+                    agent.autoRestart(),
+                    agent.stopSignal(),
+                    agent.stopGrace()));
+            nodes.add(nodeDeclaration(name, serverPorts.getLast(), agentPort));
+        }
+        for (String name : names) {
+            supervisor.awaitReady(name, START_TIMEOUT);
+        }
+        Map<String, Object> settings = new HashMap<>(postgresql);
+        settings.put("type", "POSTGRESQL");
+        settings.put("nodes", nodes);
+        control.put("/api/v1/clusters/" + cluster, JSON.writeValueAsString(settings));
+        return serverPorts;
+    }
+
+    /** Kills the process of the services, which includes the gateway. */
+    void killServices() {
+        supervisor.kill(List.of(Services.COMBINED));
+        await().atMost(START_TIMEOUT)
+                .until(() -> supervisor.pid(Services.COMBINED).isEmpty());
+    }
+
+    /** Stops the agents of these nodes, and with them their servers. */
+    void stop(List<String> names) throws IOException, InterruptedException {
+        for (String name : names) {
+            supervisor.stop(name);
+        }
+    }
+
+    /** Starts these processes again, and waits until they are ready. */
+    void restart(List<String> names) throws Exception {
+        for (String name : names) {
+            supervisor.restart(name, START_TIMEOUT);
+        }
+    }
+
+    /** Returns the password of the agents' superuser. */
+    public String superuserPassword() throws IOException {
+        return secrets.get(Secrets.DATABASE);
+    }
+
+    Connection connectToStore() throws SQLException {
+        return DriverManager.getConnection(
+                storeEnvironment.get("HOLDFAST_STORE_URL"),
+                storeEnvironment.get("HOLDFAST_STORE_USERNAME"),
+                storeEnvironment.get("HOLDFAST_STORE_PASSWORD"));
     }
 
     /** An argument overrides the quickstart's settings, which are in the environment. */

@@ -58,7 +58,14 @@ class ApiAccessIT {
             "setClusterRoutingControl",
             "setMasterSwitch",
             "deleteSilence");
-    private static final Set<String> ADMIN_ONLY = Set.of("approveRestore", "exportControlPlane", "startRestore");
+    private static final Set<String> ADMIN_ONLY = Set.of(
+            "approveRestore",
+            "exportControlPlane",
+            "startRestore",
+            "startUpgrade",
+            "cutOverUpgrade",
+            "rollBackUpgrade",
+            "finishUpgrade");
     private static final Map<String, Set<String>> PROCESS_SCOPES = Map.of(
             "metrics", Set.of(),
             "agent", Set.of("getPrimaryState", "startSwitchover", "reportNodeZone"),

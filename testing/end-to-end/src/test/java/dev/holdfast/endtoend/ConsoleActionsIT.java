@@ -186,6 +186,31 @@ class ConsoleActionsIT {
     }
 
     @Test
+    void cutsOverAndFinishesAnUpgrade() {
+        String upgrade = """
+   {"id": "op-1", "type": "UPGRADE", "subject": "cluster/orders", "cluster": "orders", "state": "WAITING_FOR_OPERATOR",
+    "startedAt": "2026-01-01T10:00:00Z", "startedBy": "ada", "progressPercent": 70, "cancellable": %s,
+    "parameters": {"source": "orders", "target": "next", "serving": "%s"},
+    "steps": [{"id": "await-approval", "kind": "await-approval", "state": "RUNNING", "awaitingApproval": true}]}""";
+        control.respond("/operations/op-1", 200, upgrade.formatted(true, "orders"));
+        control.accept("/clusters/orders/upgrades/cutover", "{}");
+        control.accept("/clusters/orders/upgrades/finish", "{}");
+        tab.open("operations/op-1");
+
+        assertThat(tab.button("Cancel operation")).isVisible();
+        assertThat(tab.button("Confirm, await-approval")).isHidden();
+        tab.perform("Cut over", "upgrade of orders", Map.of());
+        control.respond("/operations/op-1", 200, upgrade.formatted(false, "next"));
+        assertThat(tab.button("Roll back, upgrade of orders")).isVisible();
+        tab.perform("Finish", "upgrade of orders", Map.of());
+
+        assertThat(writes("/clusters/orders/upgrades/cutover"))
+                .extracting(RecordedRequest::body)
+                .containsExactly("{\"skipComparison\":false}");
+        assertThat(writes("/clusters/orders/upgrades/finish")).hasSize(1);
+    }
+
+    @Test
     @Tag("system")
     void deletesBackupAfterNamingWhatIsDeleted() {
         String path = "/clusters/orders/backups/20260101-080000F?repository=FIRST&cascade=false";

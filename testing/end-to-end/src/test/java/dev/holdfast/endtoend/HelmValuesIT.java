@@ -216,6 +216,18 @@ class HelmValuesIT {
     }
 
     @Test
+    void letsTheClustersOfAnUpgradeConnectToEachOther() throws Exception {
+        String two =
+                TEMPLATE + "--set networkPolicy.enabled=true,postgresClusters.db18.postgresql.listeners.readWrite=5442";
+
+        assertThat(SHELL.run(two)).doesNotContain("\"pg-db18\",\"pg-db\"]", "\"pg-db\",\"pg-db18\"]");
+        assertThat(SHELL.run(two + ",postgresClusters.db18.upgradeFrom=db"))
+                .contains("\"pg-db18\",\"pg-db\"]", "\"pg-db\",\"pg-db18\"]");
+        assertThat(SHELL.attempt(two + ",postgresClusters.db18.upgradeFrom=old").errors())
+                .contains("postgresClusters.db18.upgradeFrom must name");
+    }
+
+    @Test
     void prunesOnlyWhatTheReleaseOwnsAndWaits() throws Exception {
         assertThat(SHELL.run(TEMPLATE + "--namespace shop --set 'confirmRemovals={db,web}'"))
                 .contains("- --owner=helm/shop/holdfast\n", "- --prune\n", "- --wait\n", "- --allow-removals=db,web\n");

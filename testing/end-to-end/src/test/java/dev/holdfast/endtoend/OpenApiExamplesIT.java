@@ -47,9 +47,11 @@ class OpenApiExamplesIT {
         List<Arguments> examples = new ArrayList<>();
         JsonNode paths = quickstart.control().get("/v3/api-docs").path("paths");
         paths.forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
-            // The default quickstart has no store cluster. HighlyAvailableStoreIT sends those examples.
+            // The default quickstart has no store cluster, and no cluster to upgrade to. HighlyAvailableStoreIT and
+            // MajorUpgradeIT send those examples.
             if (operation.has("requestBody")
                     && !path.startsWith("/api/v1/store/")
+                    && !path.contains("/upgrades")
                     && !operation.at("/requestBody/content").has("application/gzip")) {
                 String name = operation.path("operationId").asString();
                 examples.add(argumentSet(name, method.toUpperCase(Locale.ROOT), path, operation));

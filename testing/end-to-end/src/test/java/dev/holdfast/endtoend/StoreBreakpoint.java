@@ -18,6 +18,7 @@ final class StoreBreakpoint implements AutoCloseable {
             BEGIN
                 PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.evidence ->> 'phase'));
                 PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.type));
+                PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.evidence ->> 'step'));
                 RETURN NEW;
             END
             $$;
@@ -44,7 +45,7 @@ final class StoreBreakpoint implements AutoCloseable {
         return block(PHASES.subList(PHASES.indexOf(phase), PHASES.size()), store);
     }
 
-    /** Sets a breakpoint for the transactions that record an event of this type. It closes the connection. */
+    /** Sets a breakpoint for the transactions that record an event of this type or step. It closes the connection. */
     static StoreBreakpoint beforeEvent(String type, Connection store) throws SQLException {
         return block(List.of(type), store);
     }

@@ -55,7 +55,8 @@ public final class BackupTools {
         }
     }
 
-    static Path require(Optional<Path> found, String description) {
+    /** Returns the tool. Skips the test if it is missing, or fails it if {@code CI} is set. */
+    public static Path require(Optional<Path> found, String description) {
         if (found.isEmpty()) {
             String reason = "this test needs " + description;
             assertThat(System.getenv("CI")).as(reason).isNull();
