@@ -1,0 +1,6 @@
+#!/bin/sh
+# Compares the write pause of a blue-green major upgrade with that of an offline pg_upgrade --link.
+# Needs Linux, PgBouncer and two versions of PostgreSQL. See --help.
+set -eu
+. "$(dirname "$0")/launch.sh"
+launch upgrade.UpgradeBenchmark "$@"
