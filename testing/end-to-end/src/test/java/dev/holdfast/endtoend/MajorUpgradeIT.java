@@ -122,7 +122,7 @@ class MajorUpgradeIT {
                 ALTER DATABASE shop SET timezone = 'America/Los_Angeles'; REVOKE CONNECT ON DATABASE shop FROM PUBLIC;
                 CREATE TABLE public.notes (id serial PRIMARY KEY); INSERT INTO public.notes DEFAULT VALUES""");
         assertThat(bouncer.client("pgbench", "-iq", "bench")
-                        .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start()
                         .waitFor())
                 .isZero();
