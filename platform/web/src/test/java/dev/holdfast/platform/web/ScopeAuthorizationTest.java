@@ -132,8 +132,9 @@ class ScopeAuthorizationTest {
                         || !(NODE_AGENT.contains(operation) || HOST_AGENT.contains(operation)))
                 .toList();
         List<String> withoutAdmin = forPeople.stream()
-                .filter(operation ->
-                        !operation.matches("POST /api/v1/restores.*|.* /api/v1/(snapshots/control-plane|routing-feed)"))
+                .filter(
+                        operation -> !operation.matches(
+                                "POST /api/v1/(restores|clusters/x/upgrades).*|.* /api/v1/(snapshots/control-plane|routing-feed)"))
                 .toList();
         return switch (scope) {
             case READ ->
