@@ -197,7 +197,7 @@ class ConsoleActionsIT {
         control.accept("/clusters/orders/upgrades/finish", "{}");
         tab.open("operations/op-1");
 
-        assertThat(tab.button("Cancel operation")).isVisible();
+        assertThat(tab.button("Cancel operation…")).isVisible();
         assertThat(tab.button("Confirm, await-approval")).isHidden();
         tab.perform("Cut over", "upgrade of orders", Map.of());
         control.respond("/operations/op-1", 200, upgrade.formatted(false, "next"));
