@@ -35,17 +35,13 @@ final class PauseAttempt implements Runnable {
     private final ReconcilerRuntime runtime;
     private final Supplier<ClusterState> cache;
     private final ReconcileContext context;
-
     private final ClusterId cluster;
-
     private final long epoch;
-
     private final Duration stepTimeout;
-
     private final long expiresAtNanos;
     private final Semaphore wakeups = new Semaphore(0);
-
     private final PauseRound round;
+
     private volatile Optional<PoolerPauseResult> result = Optional.empty();
     private volatile boolean failed;
 
@@ -61,9 +57,7 @@ final class PauseAttempt implements Runnable {
         this.runtime = runtime;
         this.cache = cache;
         this.context = context;
-
         this.cluster = stored.cluster();
-
         this.epoch = stored.record().fencingToken().epoch();
         String sessionName = "holdfast-pause-" + epoch + "-" + context.lease().fencingToken();
         this.stepTimeout = PoolerPlanner.stepTimeout(stored.record(), timing, now);
