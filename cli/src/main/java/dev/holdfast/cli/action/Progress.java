@@ -47,7 +47,9 @@ public record Progress(State state, List<String> lines, String summary) {
         Progress progress = ofOperation(own);
         Optional<JsonNode> approval = own.path("steps")
                 .valueStream()
-                .filter(step -> text(step, "kind").equals("await-approval") && step.hasNonNull("startedAt"))
+                .filter(step -> text(step, "kind").equals("await-approval"))
+                .filter(step -> step.path("awaitingApproval").asBoolean(false)
+                        || text(step, "state").equals("SUCCEEDED"))
                 .findFirst();
         Optional<JsonNode> move = own.path("steps")
                 .valueStream()

@@ -43,7 +43,7 @@ public final class UpgradeCommand extends StartCommand {
     @Option(
             names = "--time-limit",
             paramLabel = "DURATION",
-            description = "How long a cutover or rollback may pause writes. Default: 10s.")
+            description = "When a cutover or rollback gives up, and lets writes resume. Default: 10s.")
     private @Nullable Duration timeLimit;
 
     @Option(

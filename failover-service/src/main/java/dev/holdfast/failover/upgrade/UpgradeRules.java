@@ -77,8 +77,7 @@ final class UpgradeRules implements OperationRules<StepCall> {
             case UpgradeOperations.AWAIT_APPROVAL -> step(step, invitation(), () -> handler.monitor(step));
             case UpgradeOperations.CATCH_UP ->
                 afterSuccess(step(step, "Catching up before the pause.", () -> handler.catchUp(step)))
-                        .withTimeout(CATCH_UP_TIMEOUT)
-                        .withOptional(true);
+                        .withTimeout(CATCH_UP_TIMEOUT);
             case UpgradeOperations.CUTOVER, UpgradeOperations.ROLLBACK ->
                 afterSuccess(step(
                                 step,
@@ -187,7 +186,9 @@ final class UpgradeRules implements OperationRules<StepCall> {
 
         @Override
         public StepResult onTimeout() {
-            return polled.onTimeout();
+            // A subscriber that is only slow does not end the upgrade.
+            return polled.withOptional(polled.optional() || step.kind().equals(UpgradeOperations.CATCH_UP))
+                    .onTimeout();
         }
 
         @Override

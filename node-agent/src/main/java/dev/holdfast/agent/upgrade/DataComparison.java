@@ -109,7 +109,7 @@ final class DataComparison {
         }
         throw new PostgresException(
                 "Cannot take equal snapshots of database " + database
-                        + ", because its write transactions take more than 5 s, or the subscriber lags. Try again at a quieter time");
+                        + ", because its write transactions take more than 5 s, or the subscriber lags. Try again at a quieter time, or skip the comparison if there is an earlier one");
     }
 
     private static List<Checksum> checksums(AdminSession session, List<Table> tables) throws SQLException {
