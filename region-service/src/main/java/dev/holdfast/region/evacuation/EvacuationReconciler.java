@@ -265,9 +265,8 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         change.record(JournalEntry.of(EventType.REGION_FAILED, ACTOR, message)
                 .about(region)
                 .with(EvacuationService.eventDetails(started)));
-        change.put(
-                RegionResources.EVACUATION,
-                started.transitionTo(Evacuation.Phase.EVACUATED, failure.reason(), change.now()));
+        RegionResources.addEvacuation(
+                change, started.transitionTo(Evacuation.Phase.EVACUATED, failure.reason(), change.now()));
     }
 
     /** Records an event only when the reason changes. */

@@ -49,7 +49,7 @@ final class EvacuationService {
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.EVACUATION_NOT_FOUND,
-                        "Evacuation " + id + " does not exist; GET /api/v1/evacuations lists all evacuations."));
+                        "Evacuation " + id + " does not exist; GET /api/v1/evacuations lists the recent evacuations."));
     }
 
     /** Creates an evacuation in its initial phase, with the next number for its region. */
@@ -131,7 +131,7 @@ final class EvacuationService {
         change.record(JournalEntry.of(EventType.EVACUATION_STARTED, caller, message)
                 .about(region)
                 .with(eventDetails(started)));
-        return acceptedResponse(change, change.put(RegionResources.EVACUATION, started));
+        return acceptedResponse(change, RegionResources.addEvacuation(change, started));
     }
 
     private static void rejectConcurrentEvacuation(Evacuation running) {

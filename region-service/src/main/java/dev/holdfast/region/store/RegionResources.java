@@ -1,6 +1,8 @@
 package dev.holdfast.region.store;
 
+import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.Deployment;
@@ -77,7 +79,19 @@ public final class RegionResources {
             PodSet::version,
             PodSet::withVersion);
 
+    /** For each region. The evacuation controller reads all of them in every pass. */
+    private static final int RETAINED_EVACUATIONS = 50;
+
     private RegionResources() {}
+
+    /** Stores a new evacuation, and deletes the ended ones before the last 50 of its region. */
+    public static Evacuation addEvacuation(StateChange change, Evacuation started) {
+        change.deleteResources(change.resources(EVACUATION, ResourceQuery.withPrefix(started.region())).stream()
+                .filter(earlier -> earlier.hasEnded() && earlier.number() <= started.number() - RETAINED_EVACUATIONS)
+                .map(earlier -> EVACUATION.id(earlier.region(), earlier.number()))
+                .toList());
+        return change.put(EVACUATION, started);
+    }
 
     /** Returns the evacuations of all regions, most recently changed first. */
     public static List<Evacuation> evacuations(StateView view) {

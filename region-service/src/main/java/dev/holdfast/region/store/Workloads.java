@@ -28,10 +28,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Queries the resources of an application, and enforces the constraints between hosts and instances. */
 public final class Workloads {
+
+    /** The number of an application's latest deployments that are kept, whether or not they are in use. */
+    public static final int RETAINED_DEPLOYMENTS = 100;
 
     private record HostPort(HostId host, int port) {}
 
@@ -45,6 +50,29 @@ public final class Workloads {
 
     public static Optional<Deployment> latestDeployment(StateView view, ClusterId application) {
         return deployments(view, application, Long.MAX_VALUE, 1).stream().findFirst();
+    }
+
+    /** Stores a new deployment, and deletes those before the last {@link #RETAINED_DEPLOYMENTS} that are not in use. */
+    public static Deployment addDeployment(StateChange change, Deployment started) {
+        ClusterId application = started.application();
+        Set<Long> inUse = releasesInUse(started, instancesOf(change, application), podSetsOf(change, application));
+        long oldestRetained = started.number() - RETAINED_DEPLOYMENTS + 1;
+        change.deleteResources(deployments(change, application, oldestRetained, RETAINED_DEPLOYMENTS).stream()
+                .map(Deployment::number)
+                .filter(number -> !inUse.contains(number))
+                .map(number -> DEPLOYMENT.id(application, number))
+                .toList());
+        return change.put(DEPLOYMENT, started);
+    }
+
+    /** Returns the numbers of the deployments whose release is running, or to which the newest one would roll back. */
+    public static Set<Long> releasesInUse(Deployment newest, List<Instance> instances, List<PodSet> pods) {
+        return Stream.of(
+                        newest.regions().values().stream().flatMap(rollout -> rollout.previousRelease().stream()),
+                        instances.stream().map(Instance::release),
+                        pods.stream().map(PodSet::release))
+                .flatMap(Function.identity())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the instance counts of the application's autoscaled regions, ordered by region. */

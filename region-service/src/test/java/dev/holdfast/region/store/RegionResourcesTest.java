@@ -58,6 +58,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -223,6 +224,39 @@ class RegionResourcesTest {
         assertThat(list(view -> view.resources(SAFETY_RULE))).isEmpty();
     }
 
+    @Test
+    void deletesOldDeploymentsExceptRollbackTargetsAndRunningReleases() {
+        put(APPLICATION, shop());
+        put(HOST, host("box"));
+        putInstances(instance("shop-3-north-1", 20_000, 3));
+
+        // Each of them would roll back to the first.
+        LongStream.rangeClosed(1, 105)
+                .forEach(number -> change(change -> Workloads.addDeployment(change, deployment(number))));
+
+        assertThat(list(view -> view.resources(DEPLOYMENT)))
+                .extracting(Deployment::number)
+                .hasSize(102)
+                .startsWith(1L, 3L, 6L)
+                .endsWith(105L);
+    }
+
+    @Test
+    void deletesOldEvacuationsOfTheSameRegionThatHaveEnded() {
+        put(EVACUATION, evacuation("north", 1));
+        put(EVACUATION, evacuation("south", 2).withPhase(Evacuation.Phase.ENDED));
+
+        LongStream.rangeClosed(2, 53)
+                .mapToObj(number -> evacuation("north", number).withPhase(Evacuation.Phase.ENDED))
+                .forEach(evacuation -> change(change -> RegionResources.addEvacuation(change, evacuation)));
+
+        assertThat(list(view -> view.resources(EVACUATION)))
+                .extracting(Evacuation::number)
+                .hasSize(52)
+                .startsWith(1L, 4L)
+                .endsWith(53L, 2L);
+    }
+
     private <T> T put(ResourceType<T> type, T resource) {
         return store.change(change -> {
             change.record(entry(EventType.APPLICATION_DECLARED));
@@ -296,10 +330,14 @@ class RegionResourcesTest {
     }
 
     private static Instance instance(String node, int port) {
+        return instance(node, port, 1);
+    }
+
+    private static Instance instance(String node, int port, long release) {
         return new Instance(
                 new NodeId(node),
                 SHOP,
-                1,
+                release,
                 NORTH,
                 new HostId("box"),
                 port,

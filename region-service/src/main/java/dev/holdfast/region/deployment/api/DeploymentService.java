@@ -50,9 +50,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class DeploymentService {
 
-    /** How far back a masked release can refer. */
-    private static final int RECENT_DEPLOYMENTS = 100;
-
     private final DocumentProcessor documents;
     private final KubernetesDeployer kubernetes;
 
@@ -118,7 +115,7 @@ final class DeploymentService {
                 .about(started.application())
                 .with(Map.of(
                         "release", documents.toFieldMap(started.release()), "rollout", documents.toFieldMap(plan))));
-        return acceptedResponse(change.put(RegionResources.DEPLOYMENT, started));
+        return acceptedResponse(Workloads.addDeployment(change, started));
     }
 
     /**
@@ -225,7 +222,8 @@ final class DeploymentService {
         }
         if (request.release().isPresent()) {
             List<Release> recent =
-                    Workloads.deployments(view, request.application(), Long.MAX_VALUE, RECENT_DEPLOYMENTS).stream()
+                    Workloads.deployments(view, request.application(), Long.MAX_VALUE, Workloads.RETAINED_DEPLOYMENTS)
+                            .stream()
                             .map(Deployment::release)
                             .toList();
             return Optional.of(keepSecrets(request.release().get(), recent, violations));

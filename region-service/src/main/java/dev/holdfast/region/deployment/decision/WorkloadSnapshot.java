@@ -25,10 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * All inputs to a workload decision for one application.
@@ -85,12 +83,7 @@ public record WorkloadSnapshot(
                 List<Instance> instances,
                 List<PodSet> pods) {
             Map<Long, Deployment> releases = new HashMap<>(Map.of(newest.number(), newest));
-            Stream.of(
-                            newest.regions().values().stream().flatMap(rollout -> rollout.previousRelease().stream()),
-                            instances.stream().map(Instance::release),
-                            pods.stream().map(PodSet::release))
-                    .flatMap(Function.identity())
-                    .distinct()
+            Workloads.releasesInUse(newest, instances, pods).stream()
                     .filter(number -> number != newest.number())
                     .forEach(number -> view.resource(RegionResources.DEPLOYMENT, application.cluster(), number)
                             .ifPresent(deployment -> releases.put(number, deployment)));
