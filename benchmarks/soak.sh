@@ -1,6 +1,6 @@
 #!/bin/sh
-# Checks a gateway with all features enabled for resource leaks under sustained load.
-# Needs Linux and Debian's wrk. See --help.
+# Checks an installation for resource leaks during repeated failovers, backups and deployments.
+# Needs Linux and pgBackRest. See --help.
 set -eu
 . "$(dirname "$0")/launch.sh"
 launch soak.SoakBenchmark "$@"

@@ -3,6 +3,7 @@ package dev.holdfast.benchmarks.soak;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import dev.holdfast.benchmarks.ResidentMemory;
+import dev.holdfast.benchmarks.soak.UsageHistory.Series;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 import javax.management.remote.JMXConnector;
@@ -21,12 +23,14 @@ import javax.management.remote.JMXServiceURL;
 /** Reads the resource usage of another local JVM through JMX and {@code /proc}. Linux only. */
 final class ResourceUsageReader implements AutoCloseable {
 
+    private final String name;
     private final ProcessHandle process;
     private final JMXConnector connector;
     private final MemoryMXBean memory;
     private final ThreadMXBean threads;
 
-    private ResourceUsageReader(ProcessHandle process, JMXConnector connector) throws IOException {
+    private ResourceUsageReader(String name, ProcessHandle process, JMXConnector connector) throws IOException {
+        this.name = name;
         this.process = process;
         this.connector = connector;
         MBeanServerConnection beans = connector.getMBeanServerConnection();
@@ -35,26 +39,29 @@ final class ResourceUsageReader implements AutoCloseable {
     }
 
     @SuppressWarnings("BanJNDI") // The address comes from the local JVM that was just attached.
-    static ResourceUsageReader of(ProcessHandle jvm) throws IOException, AttachNotSupportedException {
+    static ResourceUsageReader of(String name, ProcessHandle jvm) throws IOException, AttachNotSupportedException {
         VirtualMachine machine = VirtualMachine.attach(Long.toString(jvm.pid()));
         try {
             JMXServiceURL address = new JMXServiceURL(machine.startLocalManagementAgent());
-            return new ResourceUsageReader(jvm, JMXConnectorFactory.connect(address));
+            return new ResourceUsageReader(name, jvm, JMXConnectorFactory.connect(address));
         } finally {
             machine.detach();
         }
     }
 
     /** Runs a full GC and returns the remaining usage. */
-    ResourceUsage read() throws IOException {
+    Map<Series, Long> read() throws IOException {
         memory.gc();
         List<String> files = openFiles();
-        return new ResourceUsage(
-                memory.getHeapMemoryUsage().getUsed(),
-                ResidentMemory.of(process),
-                threads.getThreadCount(),
-                files.size(),
-                files.stream().filter(file -> file.startsWith("socket:")).count());
+        return Map.of(
+                new Series(name, Resource.HEAP), memory.getHeapMemoryUsage().getUsed(),
+                new Series(name, Resource.RESIDENT), ResidentMemory.of(process),
+                new Series(name, Resource.THREADS), (long) threads.getThreadCount(),
+                new Series(name, Resource.FILES), (long) files.size(),
+                new Series(name, Resource.CONNECTIONS),
+                        files.stream()
+                                .filter(file -> file.startsWith("socket:"))
+                                .count());
     }
 
     private List<String> openFiles() throws IOException {

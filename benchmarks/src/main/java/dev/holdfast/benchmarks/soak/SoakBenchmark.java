@@ -2,61 +2,51 @@ package dev.holdfast.benchmarks.soak;
 
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
-import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.ResultLine;
-import dev.holdfast.benchmarks.Wrk;
-import dev.holdfast.benchmarks.alone.StandaloneGateway;
-import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.testing.FreePort;
+import dev.holdfast.endtoend.LoadReport;
+import dev.holdfast.endtoend.OpenLoopLoad;
+import dev.holdfast.endtoend.SystemCommand;
+import dev.holdfast.endtoend.WriteTraffic;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
+import org.awaitility.core.ConditionTimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import reactor.netty.DisposableServer;
-import reactor.netty.tcp.TcpServer;
 
-/**
- * Runs a gateway at half of its capacity with all cluster features, clients that disconnect abruptly, and nodes that
- * fail and recover. Samples its resource usage every ten seconds, after a full GC.
- */
+/** Repeats a failover, a deployment and a backup under HTTP and SQL load, and samples resource usage after each round. */
 @Command(
         name = "soak.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "Checks that a gateway does not leak resources under a long, mixed workload.")
+        description = "Checks that memory, threads, descriptors, the store and the disks do not keep growing.")
 final class SoakBenchmark extends Benchmark {
 
-    private static final int NODES = 4;
+    private static final Duration ROUND = Duration.ofMinutes(2);
 
-    /** Warm-up at the maximum rate, before that rate is measured. */
-    private static final int WARM_UP_SECONDS = 30;
-
-    private static final int MAX_RATE_SECONDS = 10;
-
-    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(10);
-
-    private static final int SAMPLES_BETWEEN_KILLS = 3;
-
-    /** Netty logs this for each buffer that was not released. */
-    private static final String LEAK_MARKER = "LEAK: ";
+    /** History with a fixed retention that a run does not reach; see "History" in docs/reference/limits.md. */
+    private static final Set<String> LONG_RETENTION =
+            Set.of("availability_rollup", "deployment", "incident", "resolved-alert");
 
     @Option(
             names = "--minutes",
             paramLabel = "N",
-            defaultValue = "20",
-            description = "Duration in minutes (default: ${DEFAULT-VALUE}).")
+            defaultValue = "120",
+            description = "Duration in minutes (default: ${DEFAULT-VALUE}). Below 30, history has not leveled off.")
     private int minutes;
+
+    private record Round(long requests, long failedRequests, WriteTraffic.Result rows) {}
+
+    private final List<Round> rounds = new ArrayList<>();
+    private int failures;
 
     private SoakBenchmark() {}
 
@@ -66,114 +56,81 @@ final class SoakBenchmark extends Benchmark {
 
     @Override
     protected Optional<String> missingPrerequisite() {
-        return Wrk.missingPrerequisite();
+        return SystemCommand.find("pgbackrest").isPresent()
+                ? Optional.empty()
+                : Optional.of("pgBackRest 2.55 or later must be on the PATH; see .ci/install-backup-tools");
     }
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
-        List<SoakNode> nodes = Stream.generate(SoakNode::new).limit(NODES).toList();
-        nodes.forEach(SoakNode::start);
-        DisposableServer database = TcpServer.create()
-                .host("127.0.0.1")
-                .handle((in, out) -> out.send(in.receive().retain()))
-                .bindNow();
-        int listener = FreePort.find();
-        try (StandaloneGateway gateway =
-                StandaloneGateway.prepare(data.resolve("holdfast"), "-Dio.netty.leakDetection.level=advanced")) {
-            SoakClusters clusters = new SoakClusters(
-                    gateway.stateWriter(), nodes.stream().map(SoakNode::address).toList());
-            clusters.declare(new Endpoint("127.0.0.1", database.port()), listener);
-            gateway.start();
-            gateway.awaitReady();
-            return soak(
-                    gateway,
-                    clusters,
-                    nodes,
-                    new SoakLoad(gateway.url(), data),
-                    new SoakClients(gateway.url(), listener));
-        } finally {
-            nodes.forEach(SoakNode::close);
-            database.disposeNow();
-        }
-    }
-
-    private BenchmarkResult soak(
-            StandaloneGateway gateway, SoakClusters clusters, List<SoakNode> nodes, SoakLoad load, SoakClients clients)
-            throws Exception {
-        load.measureMaxRate(WARM_UP_SECONDS);
-        long maxRate = load.measureMaxRate(MAX_RATE_SECONDS);
-        System.out.println("maximum rate is " + maxRate + " requests per second; continuing at half of that");
-        List<ResourceUsage> samples = new ArrayList<>();
-        CompletableFuture<Void> loadFinished = load.start(maxRate);
-        try (ResourceUsageReader reader = ResourceUsageReader.of(gateway.handle());
-                clients) {
-            clients.start();
-            long startedAt = System.nanoTime();
-            long sampleCount =
-                    Math.max(Trend.MIN_SAMPLES, Duration.ofMinutes(minutes).dividedBy(SAMPLE_INTERVAL));
-            for (int sample = 1; sample <= sampleCount; sample++) {
-                cycleNodes(sample, clusters, nodes);
-                long remaining = startedAt + sample * SAMPLE_INTERVAL.toNanos() - System.nanoTime();
-                TimeUnit.NANOSECONDS.sleep(Math.max(0, remaining));
-                samples.add(reader.read());
-                System.out.println(sample + "/" + sampleCount + " " + format(samples.getLast()));
+        UsageHistory usage = new UsageHistory(data);
+        try (SoakInstallation installation = new SoakInstallation(data.resolve("holdfast"))) {
+            installation.prepare();
+            long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
+            for (int number = 1; number <= Trend.MIN_SAMPLES || System.nanoTime() - end < 0; number++) {
+                int round = number;
+                long roundEnd = System.nanoTime() + ROUND.toNanos();
+                attempt(() -> run(installation, round, roundEnd));
+                TimeUnit.NANOSECONDS.sleep(roundEnd - System.nanoTime()); // A failed round ends early.
+                usage.add(installation.sample());
             }
-        } finally {
-            load.stop();
         }
-        loadFinished.join();
-        System.out.println("other clients: " + clients.summary());
-        return summarize(samples, load, countLeaks(gateway));
+        return summarize(usage);
     }
 
-    /** Kills the nodes in turn. Each is marked unhealthy one second later and restarted at the next sample. */
-    private static void cycleNodes(int sample, SoakClusters clusters, List<SoakNode> nodes)
-            throws InterruptedException {
-        int node = sample / SAMPLES_BETWEEN_KILLS % nodes.size();
-        if (sample % SAMPLES_BETWEEN_KILLS == 0) {
-            nodes.get(node).kill();
-            TimeUnit.SECONDS.sleep(1);
-            clusters.setHealth(node, false);
-        } else if (sample % SAMPLES_BETWEEN_KILLS == 1 && sample > 1) {
-            nodes.get(node).start();
-            TimeUnit.SECONDS.sleep(1);
-            clusters.setHealth(node, true);
+    private void run(SoakInstallation installation, int round, long end)
+            throws IOException, SQLException, InterruptedException {
+        try (WriteTraffic writers = installation.newWriters();
+                OpenLoopLoad load = installation.startRequests()) {
+            writers.start();
+            attempt(() -> installation.deploy(round));
+            attempt(() -> installation.replacePrimary(round));
+            attempt(installation::backUp);
+            TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+            LoadReport requests = load.stop();
+            WriteTraffic.Result rows = writers.finish();
+            rounds.add(new Round(requests.outcomes().size(), requests.errors().size(), rows));
+            System.out.println(Instant.now() + " round " + round + ": " + rows + "; " + requests);
+            writers.deleteRows();
         }
     }
 
-    private static String format(ResourceUsage usage) {
-        return Arrays.stream(ResourceUsage.Resource.values())
-                .map(resource -> name(resource) + " " + resource.format(resource.of(usage)))
-                .collect(Collectors.joining(", "));
+    private interface Step {
+        void run() throws IOException, SQLException, InterruptedException;
     }
 
-    private static long countLeaks(StandaloneGateway gateway) throws IOException {
-        try (Stream<String> lines = Files.lines(gateway.logFile())) {
-            return lines.filter(line -> line.contains(LEAK_MARKER)).count();
+    /** A failed step fails the run, but does not end it, so that the samples are still evaluated. */
+    private void attempt(Step step) throws InterruptedException {
+        try {
+            step.run();
+        } catch (IOException | SQLException | IllegalStateException | ConditionTimeoutException | AssertionError e) {
+            System.out.println(Instant.now() + " failed: " + e);
+            failures++;
         }
     }
 
-    private BenchmarkResult summarize(List<ResourceUsage> samples, SoakLoad load, long leaks) {
-        List<Trend> trends = Arrays.stream(ResourceUsage.Resource.values())
-                .map(resource -> Trend.of(resource, samples))
-                .toList();
-        MarkdownTable table = new MarkdownTable("", "Middle third", "Last third", "Flat");
-        trends.forEach(trend -> table.row(
-                name(trend.resource()),
-                trend.resource().format(trend.middle()),
-                trend.resource().format(trend.last()),
-                trend.isFlat() ? "yes" : "**no**"));
-        ResultLine resultLine = new ResultLine()
+    private BenchmarkResult summarize(UsageHistory usage) {
+        long growing = usage.growing().stream()
+                .filter(series -> !LONG_RETENTION.contains(series.owner()))
+                .count();
+        long failedRequests = sum(Round::failedRequests);
+        long lost = sum(round -> round.rows().lost().size());
+        long splitBrain = sum(round -> round.rows().splitBrain().size());
+        ResultLine line = new ResultLine()
                 .add("minutes", minutes)
-                .add("requests", load.requests())
-                .add("failed", load.failed())
-                .add("leaks", leaks);
-        trends.forEach(trend -> resultLine.add(name(trend.resource()) + "_grown", trend.last() - trend.middle()));
+                .add("rounds", rounds.size())
+                .add("failed_steps", failures)
+                .add("requests", sum(Round::requests))
+                .add("failed_requests", failedRequests)
+                .add("acknowledged", sum(round -> round.rows().acknowledged()))
+                .add("lost", lost)
+                .add("split_brain", splitBrain)
+                .add("growing", growing);
         return new BenchmarkResult(
-                table, List.of(), resultLine, leaks == 0 && trends.stream().allMatch(Trend::isFlat));
+                usage.table(), List.of(), line, failures + failedRequests + lost + splitBrain + growing == 0);
     }
 
-    private static String name(ResourceUsage.Resource resource) {
-        return resource.name().toLowerCase(Locale.ROOT);
+    private long sum(ToLongFunction<Round> value) {
+        return rounds.stream().mapToLong(value).sum();
     }
 }

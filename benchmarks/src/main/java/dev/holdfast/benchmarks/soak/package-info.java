@@ -1,4 +1,4 @@
-/** Checks that a gateway does not leak resources under a long, mixed workload. */
+/** Checks that an installation and a busy gateway do not leak resources under a long, mixed workload. */
 @NullMarked
 package dev.holdfast.benchmarks.soak;
 

@@ -11,19 +11,18 @@ class TrendTest {
 
     private static final int SAMPLES = 120;
 
-    private static final long INITIAL_HEAP = 100 * ResourceUsage.MEBIBYTE;
+    private static final long INITIAL_HEAP = 100 * Resource.MEBIBYTE;
 
     @Test
     void initialGrowthIsFlat() {
-        assertThat(heap(sample -> INITIAL_HEAP + Math.min(sample, 30) * ResourceUsage.MEBIBYTE)
+        assertThat(heap(sample -> INITIAL_HEAP + Math.min(sample, 30) * Resource.MEBIBYTE)
                         .isFlat())
                 .isTrue();
     }
 
     @Test
     void continuousGrowthIsNotFlat() {
-        assertThat(heap(sample -> INITIAL_HEAP + sample * ResourceUsage.MEBIBYTE / 4)
-                        .isFlat())
+        assertThat(heap(sample -> INITIAL_HEAP + sample * Resource.MEBIBYTE / 4).isFlat())
                 .isFalse();
     }
 
@@ -35,10 +34,7 @@ class TrendTest {
     }
 
     private static Trend heap(LongUnaryOperator size) {
-        List<ResourceUsage> samples = LongStream.range(0, SAMPLES)
-                .map(size)
-                .mapToObj(heap -> new ResourceUsage(heap, 0, 0, 0, 0))
-                .toList();
-        return Trend.of(ResourceUsage.Resource.HEAP, samples);
+        List<Long> samples = LongStream.range(0, SAMPLES).map(size).boxed().toList();
+        return Trend.of(Resource.HEAP, samples);
     }
 }

@@ -97,7 +97,7 @@ public final class ControlApi {
     }
 
     /** Waits until the operation has ended, asserts that it succeeded, and returns it. */
-    JsonNode awaitSuccess(JsonNode operation, Duration timeout) {
+    public JsonNode awaitSuccess(JsonNode operation, Duration timeout) {
         JsonNode ended = awaitEnd(operation, timeout);
         if (!ended.path("state").asString().equals("SUCCEEDED")) {
             throw new AssertionError("The operation did not succeed: " + ended);

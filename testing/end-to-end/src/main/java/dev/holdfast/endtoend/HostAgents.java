@@ -83,6 +83,11 @@ public final class HostAgents implements AutoCloseable {
         return port;
     }
 
+    /** Returns the agents in the order in which they were started. */
+    public List<ProcessHandle> processes() {
+        return agents.stream().map(Process::toHandle).toList();
+    }
+
     /** Returns a release of the sample node that fails every request with {@code status}, unless that is 200. */
     public String release(String version, int status) throws IOException {
         return """

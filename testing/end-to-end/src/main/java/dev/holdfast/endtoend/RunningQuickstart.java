@@ -299,7 +299,7 @@ public final class RunningQuickstart implements AutoCloseable {
     }
 
     /** Opens a superuser session on a database of the store's server. */
-    Connection connectToStore(String database) throws SQLException {
+    public Connection connectToStore(String database) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:postgresql://127.0.0.1:" + ports.postgres() + "/" + database,
                 "postgres",

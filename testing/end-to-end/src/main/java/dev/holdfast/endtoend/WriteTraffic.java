@@ -101,7 +101,7 @@ public final class WriteTraffic implements AutoCloseable {
      *
      * @param writeInterval each writer's delay between two rows
      */
-    WriteTraffic(Target target, Duration writeInterval) {
+    public WriteTraffic(Target target, Duration writeInterval) {
         this.target = target;
         this.writeInterval = writeInterval;
     }
@@ -265,6 +265,14 @@ public final class WriteTraffic implements AutoCloseable {
                 all.splitBrain(),
                 warnings.get(),
                 all.longestWriteOutage(endedAt));
+    }
+
+    /** Deletes the rows of all runs, so that the database does not grow from run to run. */
+    public void deleteRows() throws SQLException {
+        try (Connection connection = connect(target.gateway(), "holdfast");
+                Statement statement = connection.createStatement()) {
+            statement.execute("TRUNCATE public.traffic");
+        }
     }
 
     private void pause(Duration duration) {
