@@ -10,7 +10,7 @@ Usage: benchmarks/startup.sh [--baseline COMMIT] [--current-only] [--no-warm-up]
 Clones HEAD and the baseline, and starts ./quickstart twice in each with default options. Measures the time to "ready:"
 and the total proportional set size (PSS) of its processes. Uncommitted changes are not measured.
 
-  --baseline COMMIT  the commit to compare with; default f399b9d7
+  --baseline COMMIT  the commit to compare with; default 5628867e
   --current-only     measure HEAD only and print no ratios
   --no-warm-up       skip the builds that fill the Maven cache, if both commits were built here before
   --seconds N        how long each start runs after "ready:" and after its last background cache dump, before
@@ -25,7 +25,7 @@ fail() {
 }
 
 home=$(cd "$(dirname "$0")/.." && pwd -P)
-declare -A commit=([current]=HEAD [baseline]=f399b9d7) seconds memory peak
+declare -A commit=([current]=HEAD [baseline]=5628867e) seconds memory peak
 sides=(current baseline)
 warm_up=yes
 run_seconds=15

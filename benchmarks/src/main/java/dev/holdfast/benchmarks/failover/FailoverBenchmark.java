@@ -8,6 +8,7 @@ import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.endtoend.DatabaseControl.Durability;
 import dev.holdfast.endtoend.NetworkNamespace;
 import dev.holdfast.endtoend.WriteTraffic;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,8 +71,8 @@ final class FailoverBenchmark extends Benchmark {
 
     @Option(
             names = "--patroni",
-            description = "Also run Patroni on the same machine, alternating with Holdfast, with a synchronous standby."
-                    + " Requires Debian packages and lists any that are missing.")
+            description = "Also run Patroni on the same machine, alternating with Holdfast, with a synchronous standby"
+                    + " and its shortest timeouts. Requires Debian packages and lists any that are missing.")
     private boolean patroni;
 
     @Option(
@@ -123,7 +124,10 @@ final class FailoverBenchmark extends Benchmark {
         List<FailoverRun> completed = new ArrayList<>();
         int failed = 0;
         try (ClusterUnderTest holdfast = HoldfastCluster.start(data.resolve("holdfast"), durability);
-                @Nullable ClusterUnderTest peer = patroni ? PatroniCluster.start(data.resolve("patroni")) : null) {
+                @Nullable
+                        ClusterUnderTest peer = patroni
+                                ? PatroniCluster.start(data.resolve("patroni"), PatroniCluster.Timings.TUNED)
+                                : null) {
             List<ClusterUnderTest> clusters = peer == null ? List.of(holdfast) : List.of(holdfast, peer);
             for (int round = 1; round <= runOptions.runs(); round++) {
                 for (Fault fault : faults) {
@@ -145,6 +149,7 @@ final class FailoverBenchmark extends Benchmark {
             }
         }
         FailoverSummary summary = new FailoverSummary(completed, failed, durability);
+        Files.write(data.resolve("outages.csv"), summary.outages());
         return new BenchmarkResult(
                 summary.table(),
                 patroni

@@ -8,6 +8,7 @@ import dev.holdfast.endtoend.ReportedDataLoss;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Aggregates all runs.
@@ -51,6 +52,14 @@ record FailoverSummary(List<FailoverRun> runs, int failed, Durability durability
                     warned(groupRuns));
         });
         return table;
+    }
+
+    /** Returns CSV lines with the outage of every run, for {@code plot.sh}. */
+    List<String> outages() {
+        return Stream.concat(
+                        Stream.of("system,fault,outage_ms"),
+                        runs.stream().map(run -> run.system() + "," + run.fault() + "," + outage(run)))
+                .toList();
     }
 
     /** Returns the result line. Times are in milliseconds, and keys of other systems are prefixed with their name. */

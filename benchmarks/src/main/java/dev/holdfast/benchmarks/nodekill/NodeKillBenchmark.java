@@ -13,6 +13,7 @@ import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.quickstart.node.SampleNodes;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,6 +101,7 @@ final class NodeKillBenchmark extends Benchmark {
             }
         }
         NodeKillSummary summary = new NodeKillSummary(completed);
+        Files.write(data.resolve("latencies.csv"), summary.latencies());
         return new BenchmarkResult(summary.table(), ComparedProducts.proxyVersions(), summary.resultLine());
     }
 

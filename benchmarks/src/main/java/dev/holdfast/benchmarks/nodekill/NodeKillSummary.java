@@ -7,7 +7,9 @@ import dev.holdfast.benchmarks.proxy.ComparedProducts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Aggregates all runs: errors are summed, and latencies are medians. */
 record NodeKillSummary(List<NodeFaultRun> runs) {
@@ -50,6 +52,23 @@ record NodeKillSummary(List<NodeFaultRun> runs) {
                     "%,d ms".formatted(group.latency(100)));
         }
         return table;
+    }
+
+    /** Returns CSV lines with the highest latency in each half second of a run, as the median of all runs. */
+    List<String> latencies() {
+        List<String> lines = new ArrayList<>(List.of("proxy,fault,time_ms,latency_us"));
+        for (Group group : groups()) {
+            Map<Long, List<Long>> intervals = new TreeMap<>();
+            for (NodeFaultRun run : group.runs()) {
+                run.highestLatencies()
+                        .forEach((start, latency) -> intervals
+                                .computeIfAbsent(start, _ -> new ArrayList<>())
+                                .add(latency));
+            }
+            intervals.forEach((start, latencies) -> lines.add(group.proxy() + "," + name(group.fault()) + "," + start
+                    + "," + Median.of(latencies.stream().mapToLong(Long::longValue))));
+        }
+        return lines;
     }
 
     /** Returns the result line. Times are in milliseconds, and keys of other proxies are prefixed with their name. */

@@ -24,6 +24,8 @@ class NodeKillSummaryTest {
         assertThat(summary.resultLine())
                 .hasToString("kill_errors=1 kill_p99_ms=60 kill_p999_ms=60 kill_longest_ms=60"
                         + " scg_kill_errors=0 scg_kill_p99_ms=7 scg_kill_p999_ms=7 scg_kill_longest_ms=7");
+        assertThat(summary.latencies())
+                .containsExactly("proxy,fault,time_ms,latency_us", "holdfast,kill,0,60000", "scg,kill,0,7000");
         assertThat(summary.table().lines())
                 .hasSize(2 + 2)
                 .last()

@@ -54,10 +54,8 @@ public record LoadReport(List<Outcome> outcomes) {
 
     /** Returns a latency percentile. A failed request counts as the client timeout, however quickly it failed. */
     public Duration percentile(double percent) {
-        List<Duration> sorted = outcomes.stream()
-                .map(outcome -> outcome.isError() ? OpenLoopLoad.TIMEOUT : outcome.latency())
-                .sorted()
-                .toList();
+        List<Duration> sorted =
+                outcomes.stream().map(Outcome::effectiveLatency).sorted().toList();
         return sorted.get((int) Math.min(sorted.size() - 1, Math.ceil(sorted.size() * percent / 100)));
     }
 

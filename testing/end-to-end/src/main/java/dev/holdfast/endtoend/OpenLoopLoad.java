@@ -168,6 +168,11 @@ public final class OpenLoopLoad implements AutoCloseable {
             return scheduledAt.plus(latency);
         }
 
+        /** Returns the latency, or the client timeout if the request failed. */
+        public Duration effectiveLatency() {
+            return isError() ? TIMEOUT : latency;
+        }
+
         public boolean isError() {
             return status != 200 || !error.isEmpty();
         }
