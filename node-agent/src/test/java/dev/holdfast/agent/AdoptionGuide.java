@@ -3,22 +3,18 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.testing.GuidePage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /** Runs the command blocks of the adoption guide on one node, with that node's paths and without systemd. */
 record AdoptionGuide(AgentUnderTest node, Path binDir) {
 
     static final String PASSWORD = "secret";
-
-    private static final Path GUIDE = Path.of("../docs/guides/adopt-postgresql.md");
-
-    private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
     /** Runs the only block of the section that contains the text. */
     void run(String section, String text) throws IOException, InterruptedException {
@@ -27,11 +23,7 @@ record AdoptionGuide(AgentUnderTest node, Path binDir) {
 
     /** Like {@link #run(String, String)}, with input for its prompts. */
     void run(String section, String text, String input) throws IOException, InterruptedException {
-        String content =
-                Files.readString(GUIDE).split("\n## " + section + "\n", -1)[1].split("\n## ", -1)[0];
-        List<String> blocks = BLOCK.matcher(content)
-                .results()
-                .map(block -> block.group(1))
+        List<String> blocks = GuidePage.read("guides/adopt-postgresql").commands(section).stream()
                 .filter(block -> block.contains(text))
                 .toList();
         assertThat(blocks).hasSize(1);

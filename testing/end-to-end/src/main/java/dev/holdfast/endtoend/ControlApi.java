@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -103,6 +104,20 @@ public final class ControlApi {
             throw new AssertionError("The operation did not succeed: " + ended);
         }
         return ended;
+    }
+
+    /** Waits until an operation of this type on the cluster {@code db} satisfies the condition. */
+    void awaitOperation(String type, Predicate<JsonNode> condition, Duration timeout) {
+        await("an operation of type " + type)
+                .atMost(timeout)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> get("/api/v1/operations?cluster=db")
+                        .path("items")
+                        .valueStream()
+                        .filter(operation -> operation.path("type").asString().equals(type))
+                        .anyMatch(condition));
     }
 
     /** Downloads a control-plane snapshot. */

@@ -74,19 +74,6 @@ public final class RunningQuickstart implements AutoCloseable {
         return startDefault(dataDirectory, ports, arguments.toArray(String[]::new));
     }
 
-    /**
-     * Starts the two-region topology with the C2 compiler disabled. Its three gateways otherwise compile for minutes,
-     * which saturates two cores and fails health checks before any fault is injected.
-     */
-    static RunningQuickstart startTwoRegions(Path dataDirectory, String... extraArguments)
-            throws IOException, InterruptedException {
-        Ports ports = freePorts();
-        ProcessBuilder command = command(dataDirectory, ports, extraArguments);
-        command.command().addAll(List.of("--regions", "2"));
-        command.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
-        return launch(command, ports);
-    }
-
     /** Starts the script with its own defaults, apart from the arguments in {@code extraArguments}. */
     static RunningQuickstart startDefault(Path dataDirectory, Ports ports, String... extraArguments)
             throws IOException, InterruptedException {
@@ -164,18 +151,7 @@ public final class RunningQuickstart implements AutoCloseable {
      */
     private void awaitFirstBackup() {
         try {
-            await("the first backup ends")
-                    .atMost(FIRST_BACKUP_TIMEOUT)
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(500))
-                    .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() -> control()
-                            .get("/api/v1/operations?cluster=db")
-                            .path("items")
-                            .valueStream()
-                            .filter(operation ->
-                                    operation.path("type").asString().equals("BACKUP"))
-                            .anyMatch(operation -> operation.hasNonNull("endedAt")));
+            control().awaitOperation("BACKUP", backup -> backup.hasNonNull("endedAt"), FIRST_BACKUP_TIMEOUT);
         } catch (ConditionTimeoutException e) {
             System.out.println("quickstart | " + e.getMessage());
         }

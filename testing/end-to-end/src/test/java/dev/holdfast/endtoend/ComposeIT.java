@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.GuidePage;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Map;

@@ -1,11 +1,10 @@
 package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.quickstart.node.SampleNode;
 import dev.holdfast.quickstart.port.Ports;
-import java.time.Duration;
+import dev.holdfast.testing.GuidePage;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.MethodOrderer;
@@ -41,17 +40,7 @@ class GettingStartedIT {
         SampleNode first = new SampleNode("shop-1", "a", 8001 + ports.offset());
         SampleNode second = new SampleNode("shop-2", "b", 8002 + ports.offset());
         try {
-            await("the first backup has ended")
-                    .atMost(Installation.TIMEOUT)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> quickstart
-                            .control()
-                            .get("/api/v1/operations?cluster=db")
-                            .path("items")
-                            .valueStream()
-                            .anyMatch(operation ->
-                                    operation.path("type").asString().equals("BACKUP")
-                                            && operation.hasNonNull("endedAt")));
+            quickstart.control().awaitOperation("BACKUP", backup -> backup.hasNonNull("endedAt"), Installation.TIMEOUT);
             first.start();
             second.start();
             Shell shell = new Shell(Map.of("TABLE", "orders"));

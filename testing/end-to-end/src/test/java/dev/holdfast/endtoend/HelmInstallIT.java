@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -82,7 +81,7 @@ class HelmInstallIT {
     @Test
     @Order(4)
     void scalesGatewaysAndDrainsANode() throws Throwable {
-        Installation installation = connect();
+        Installation installation = namespace.connect();
         installation.underLoad("scale and drain", () -> {
             List<String> before = pods();
             shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --set gateway.replicas=2");
@@ -110,7 +109,7 @@ class HelmInstallIT {
     }
 
     private void deletePrimaryPod() throws Throwable {
-        Installation installation = connect();
+        Installation installation = namespace.connect();
         String primary = installation.database().primaryNode();
 
         installation.underLoad("delete primary", () -> kubectl("delete pod holdfast-pg-" + primary));
@@ -123,7 +122,7 @@ class HelmInstallIT {
     @Test
     @Order(6)
     void survivesForcedDeletionOfThePrimaryPod() throws Throwable {
-        Installation installation = connect();
+        Installation installation = namespace.connect();
         String primary = installation.database().primaryNode();
         long epoch = installation.database().epoch();
 
@@ -138,7 +137,7 @@ class HelmInstallIT {
     @Test
     @Order(7)
     void replacesEveryPodInAnUpgrade() throws Throwable {
-        connect().underLoad("upgrade", () -> {
+        namespace.connect().underLoad("upgrade", () -> {
             List<String> before = pods();
             shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --set gateway.replicas=2,pod.annotations.rollout=b");
             await().atMost(TIMEOUT)
@@ -154,7 +153,7 @@ class HelmInstallIT {
         shell.require(
                 "test -n \"$HOLDFAST_TEST_STOP_API_SERVER\" && test -n \"$HOLDFAST_TEST_START_API_SERVER\"",
                 "Set HOLDFAST_TEST_STOP_API_SERVER and HOLDFAST_TEST_START_API_SERVER; see docs/guides/testing-installations.md");
-        Installation installation = connect();
+        Installation installation = namespace.connect();
         String primary = installation.database().primaryNode();
 
         installation.underLoad("API server outage", () -> {
@@ -183,7 +182,7 @@ class HelmInstallIT {
     @Test
     @Order(9)
     void findsItsDataAfterUninstallAndReinstall() throws Exception {
-        Installation first = connect();
+        Installation first = namespace.connect();
         String rows = first.checksum();
         String failover = first.database().latestReport().path("id").asString();
         namespace.printLogs();
@@ -195,7 +194,7 @@ class HelmInstallIT {
         kubectl("create configmap settings --from-literal holdfast.health.observer.location=imported");
         shell.run("helm install" + RELEASE + VALUES + WAIT + " --set kubernetes.configMapImport=settings");
 
-        Installation second = connect();
+        Installation second = namespace.connect();
         second.awaitHealthy();
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
@@ -219,7 +218,7 @@ class HelmInstallIT {
         String firstAuthorities = secret("tls-gateway", "ca.crt");
         List<String> before = pods();
         for (int revision : List.of(2, 3)) {
-            Installation installation = connect();
+            Installation installation = namespace.connect();
             long epoch = installation.database().epoch();
             installation.underLoad("rotation " + revision, () -> rotate(revision));
             assertThat(installation.database().epoch()).isEqualTo(epoch);
@@ -372,14 +371,6 @@ class HelmInstallIT {
     private void duringOutage(String pod, String command) throws Exception {
         kubectl("exec " + pod + " -- bash -c '(while curl -ksm 5 https://kubernetes.default.svc; do sleep 0.5; done; "
                 + command + ") &>/dev/null &'");
-    }
-
-    private Installation connect() throws Exception {
-        return new Installation(
-                namespace.gateway(),
-                namespace.control(),
-                new InetSocketAddress(namespace.host(), namespace.nodePort("postgres", 5432)),
-                secret("pg-db", "postgres-password"));
     }
 
     private String secret(String name, String key) throws Exception {

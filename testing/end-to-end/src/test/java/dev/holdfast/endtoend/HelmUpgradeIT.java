@@ -6,7 +6,6 @@ import static dev.holdfast.endtoend.TestNamespace.RESOURCES;
 import static dev.holdfast.endtoend.TestNamespace.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.InetSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,11 +41,7 @@ class HelmUpgradeIT {
         namespace.apply("sample-nodes.yaml", "");
         namespace.apply("claim.yaml", "s/CLAIM_NAME/backups/");
         shell.run("helm install" + RELEASE.replace("helm/", versions.directory() + "/previous/helm/") + VALUES + WAIT);
-        Installation installation = new Installation(
-                namespace.gateway(),
-                namespace.control(),
-                new InetSocketAddress(namespace.host(), namespace.nodePort("postgres", 5432)),
-                namespace.secret("pg-db", "postgres-password"));
+        Installation installation = namespace.connect();
         installation.awaitVersions(versions.previous(), versions.previous());
 
         installation.underLoad(

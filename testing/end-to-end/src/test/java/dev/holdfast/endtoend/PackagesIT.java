@@ -4,9 +4,9 @@ import static dev.holdfast.endtoend.Installation.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.GuidePage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -188,16 +188,12 @@ class PackagesIT {
     }
 
     private static void awaitOperation(Installation installation, String type) {
-        await(type + " succeeds")
-                .atMost(TIMEOUT.multipliedBy(2))
-                .pollInterval(Duration.ofSeconds(2))
-                .until(() -> installation
-                        .control()
-                        .get("/api/v1/operations?cluster=db")
-                        .path("items")
-                        .valueStream()
-                        .anyMatch(operation -> operation.path("type").asString().equals(type)
-                                && operation.path("state").asString().equals("SUCCEEDED")));
+        installation
+                .control()
+                .awaitOperation(
+                        type,
+                        operation -> operation.path("state").asString().equals("SUCCEEDED"),
+                        TIMEOUT.multipliedBy(2));
     }
 
     private void awaitReadiness(String host) throws Exception {

@@ -46,7 +46,8 @@ class RegionalDeploymentIT {
     @BeforeAll
     void start(@TempDir(factory = InMemoryTempDirFactory.class) Path tempDirectory) throws Exception {
         directory = tempDirectory;
-        quickstart = RunningQuickstart.startTwoRegions(directory.resolve("data"), "--no-database");
+        quickstart = RunningQuickstart.start(
+                directory.resolve("data"), RunningQuickstart.freePorts(), "--regions", "2", "--no-database");
         control = quickstart.control();
         deployments = new DeploymentControl(control);
         // A run in which the client itself falls behind is invalid, and also means that the machine is still busy.

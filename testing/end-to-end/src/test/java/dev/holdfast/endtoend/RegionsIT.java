@@ -39,7 +39,8 @@ class RegionsIT {
 
     @BeforeAll
     void start(@TempDir(factory = InMemoryTempDirFactory.class) Path directory) throws Exception {
-        quickstart = RunningQuickstart.startTwoRegions(directory.resolve("data"));
+        quickstart =
+                RunningQuickstart.start(directory.resolve("data"), RunningQuickstart.freePorts(), "--regions", "2");
         control = quickstart.control();
         deployments = new DeploymentControl(control);
     }

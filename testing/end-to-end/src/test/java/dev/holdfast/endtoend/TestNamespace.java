@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend;
 
 import java.io.ByteArrayInputStream;
+import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
@@ -63,6 +64,15 @@ record TestNamespace(String name, String host, Shell shell) {
     /** Returns the base URL for HTTP traffic. */
     String gateway() throws Exception {
         return "http://" + host + ":" + nodePort("gateway", 80);
+    }
+
+    /** Returns the release with its PostgreSQL cluster {@code db}. */
+    Installation connect() throws Exception {
+        return new Installation(
+                gateway(),
+                control(),
+                new InetSocketAddress(host, nodePort("postgres", 5432)),
+                secret("pg-db", "postgres-password"));
     }
 
     /** Returns a client with the generated admin token. */
