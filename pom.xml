@@ -418,7 +418,6 @@
           <version>${cyclonedx-maven-plugin.version}</version>
           <configuration>
             <projectType>application</projectType>
-            <includeProvidedScope>false</includeProvidedScope>
             <outputFormat>json</outputFormat>
             <outputReactorProjects>false</outputReactorProjects>
           </configuration>
