@@ -59,8 +59,10 @@ final class SoakInstallation implements AutoCloseable {
     /** Declares the repository and the application, and attaches to the services and agents. */
     void prepare() throws IOException, InterruptedException, AttachNotSupportedException {
         quickstart.stopProcess("ledger"); // Its table would grow for the whole run.
+        // With the default max_wal_size, recycled WAL segments would accumulate for much of the run.
         control.patch(CLUSTER + "?confirm=db", """
-                {"type": "POSTGRESQL", "backup": {"engine": "PGBACKREST", "repository": {"directory": "%s"}}}""".formatted(Files.createDirectory(directory.resolve("repository"))));
+                {"type": "POSTGRESQL", "parameters": {"max_wal_size": "128MB"},
+                 "backup": {"engine": "PGBACKREST", "repository": {"directory": "%s"}}}""".formatted(Files.createDirectory(directory.resolve("repository"))));
         control.put("/api/v1/hosts/host", """
                 {"region": "local", "zone": "a", "agent": "127.0.0.1:%d", "firstPort": 25100}""".formatted(hosts.start("host")));
         control.put("/api/v1/clusters/shop", """
