@@ -394,6 +394,22 @@ class DamagedBackupsOnPostgresIT {
     }
 
     @Test
+    void retentionDeletesManifestHistory() throws Exception {
+        try (BackupNode node = start(true)) {
+            node.backUp(location, BackupType.FULL);
+            Backup kept = node.backUp(location, BackupType.FULL);
+
+            node.succeed(withRetention(new BackupRetention(Optional.empty(), Optional.of(1))), RETENTION);
+
+            try (Stream<Path> history = Files.walk(directoryOf(kept).resolveSibling("backup.history"))) {
+                assertThat(history.filter(Files::isRegularFile)
+                                .map(file -> file.getFileName().toString()))
+                        .containsExactly(kept.label() + ".manifest.gz");
+            }
+        }
+    }
+
+    @Test
     void snapshotSurvivesLossOfItsManifest() throws Exception {
         location =
                 BackupNode.location(Map.of("directory", repository().toString(), "encryptionKey", "the-right-key-123"));

@@ -584,11 +584,16 @@ final class PgBackRestRepository implements Repository {
         }
     }
 
+    /** By default, pgBackRest 2.55.1 keeps the manifest of every deleted backup in {@code backup.history}. */
     @Override
     public void delete(Backup backup) throws IOException, PostgresException, InterruptedException {
         run(
                 List.of(),
-                List.of("expire", "--repo1-retention-full=9999999", "--set=" + backup.label()),
+                List.of(
+                        "expire",
+                        "--repo1-retention-full=9999999",
+                        "--repo1-retention-history=0",
+                        "--set=" + backup.label()),
                 UNLIMITED,
                 _ -> {});
     }
