@@ -32,6 +32,9 @@ final class SoakBenchmark extends Benchmark {
 
     private static final Duration ROUND = Duration.ofMinutes(2);
 
+    /** In a shorter run, history has not leveled off, and a leak stays within the tolerance. */
+    private static final int MIN_MINUTES = 30;
+
     /** History with a fixed retention that a run does not reach; see "History" in docs/reference/limits.md. */
     private static final Set<String> LONG_RETENTION =
             Set.of("availability_rollup", "deployment", "incident", "resolved-alert");
@@ -40,7 +43,7 @@ final class SoakBenchmark extends Benchmark {
             names = "--minutes",
             paramLabel = "N",
             defaultValue = "120",
-            description = "Duration in minutes (default: ${DEFAULT-VALUE}). Below 30, history has not leveled off.")
+            description = "Duration in minutes, at least " + MIN_MINUTES + " (default: ${DEFAULT-VALUE}).")
     private int minutes;
 
     private record Round(long requests, long failedRequests, WriteTraffic.Result rows) {}
@@ -56,6 +59,9 @@ final class SoakBenchmark extends Benchmark {
 
     @Override
     protected Optional<String> missingPrerequisite() {
+        if (minutes < MIN_MINUTES) {
+            return Optional.of("--minutes must be at least " + MIN_MINUTES + " (got " + minutes + ")");
+        }
         return SystemCommand.find("pgbackrest").isPresent()
                 ? Optional.empty()
                 : Optional.of("pgBackRest 2.55 or later must be on the PATH; see .ci/install-backup-tools");
