@@ -3,10 +3,13 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.gateway.activity.NodeStats;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.check.HealthCheckBuilder;
 import dev.holdfast.model.id.NodeId;
+import java.lang.ref.WeakReference;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -63,6 +66,31 @@ class HedgingIT {
         }
         assertThat(nodes.get(1).requestCount()).isGreaterThan(WARM_UP_REQUESTS / nodes.size());
         await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
+    }
+
+    @Test
+    void releasesProbedNodeAfterItsRemoval() {
+        // A connection pool refers to its first request until it is evicted, so this node inherits an existing one.
+        TestNode server = nodes.get(1);
+        gateway.removeNode(server);
+        gateway.addNode(server, "a");
+        WeakReference<NodeStats> stats = new WeakReference<>(
+                ((NodeStatsRegistry) gateway.activity()).of(new NodeId("node-2"), TestGateway.SHOP));
+        server.setBehavior(TestNode.hanging());
+        int before = server.requestCount();
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> gateway.get("/").statusCode() == 200 && server.requestCount() > before);
+        await().until(() -> gateway.outstanding(nodes) == 0);
+
+        nodes.forEach(gateway::removeNode);
+        nodes.forEach(TestNode::close);
+
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> {
+                    System.gc();
+                    return stats.refersTo(null);
+                });
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /**
  * Distinguishes a slow request from an unresponsive node by sending the node a second, trivial request.
@@ -53,7 +54,8 @@ public final class NodeProbes {
         return latest.compute(
                         attempt.nodeStats(),
                         (node, last) -> last == null || last.isExpired() ? new Probe(send(request, attempt)) : last)
-                .result;
+                .result
+                .asMono();
     }
 
     private Mono<Boolean> send(ForwardedRequest request, Attempt attempt) {
@@ -79,20 +81,24 @@ public final class NodeProbes {
         return Collections.max(List.of(MIN_TIMEOUT, Collections.min(List.of(scaled, check))));
     }
 
+    /**
+     * Holds only the outcome. {@link Mono#cache} would retain the request and, through it, the weak key of this entry,
+     * which would then never be removed.
+     */
     private final class Probe {
 
-        private final Mono<Boolean> result;
+        private final Sinks.One<Boolean> result = Sinks.one();
 
         private volatile long expiresAt;
 
         private volatile boolean completed;
 
         Probe(Mono<Boolean> sent) {
-            result = sent.doOnNext(responsive -> {
+            var _ = sent.doOnNext(responsive -> {
                         expiresAt = nanoClock.getAsLong() + RESULT_LIFETIME.toNanos();
                         completed = true;
                     })
-                    .cache();
+                    .subscribe(result::tryEmitValue, result::tryEmitError);
         }
 
         boolean isExpired() {
