@@ -229,6 +229,7 @@ final class PatroniCluster implements ClusterUnderTest {
 
     private Process run(String name, List<String> command) throws IOException {
         return new ProcessBuilder(command)
+                .redirectInput(Path.of("/dev/null").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve(name + ".log").toFile()))
