@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,6 +36,9 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
  *
  * <p>The driver's own host selection applies only to new connections. After a partition, open ones would wait for the
  * socket timeout, each new one would wait for the lost host again, and a deposed primary would keep serving stale reads.
+ *
+ * <p>The driver's {@code loginTimeout} is not used. When it expires, pgjdbc 42.7 continues the TLS handshake on another
+ * thread and discards the result. In a process that is short of CPU time, each retry would then slow down the next one.
  */
 final class PrimaryDataSource extends AbstractDataSource implements AutoCloseable {
 
@@ -61,7 +66,9 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     private final Runnable onPrimaryLost;
     private final StopSignal closed = new StopSignal();
     private final Map<String, String> obstacles = new TreeMap<>();
-    private final List<Connection> connections = new ArrayList<>();
+
+    /** The connections to the primary, including those that are still logging in. */
+    private final List<CompletableFuture<Connection>> connections = new ArrayList<>();
 
     /** Complete while a host can commit. */
     private volatile CompletableFuture<String> primary = new CompletableFuture<>();
@@ -113,12 +120,23 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     /** Waits for a primary instead of failing at once, because the pool backs off for up to 5 s after failures. */
     Connection connect(Properties driverProperties) throws SQLException {
         String host = awaitPrimary();
-        Connection connection = open(host, driverProperties);
-        if (!register(host, connection)) {
-            connection.abort(Runnable::run);
-            throw new SQLTransientConnectionException(host + " is no longer the store's primary");
+        CompletableFuture<Connection> connection = new CompletableFuture<>();
+        if (register(host, connection)) {
+            Thread.ofPlatform().name("store-login").daemon().start(() -> logIn(host, driverProperties, connection));
+        } else {
+            discard(connection);
         }
-        return connection;
+        try {
+            return connection.get();
+        } catch (CancellationException e) {
+            throw new SQLTransientConnectionException(host + " is no longer the store's primary", e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e.getCause());
+        } catch (InterruptedException e) {
+            discard(connection);
+            Thread.currentThread().interrupt();
+            throw new SQLTransientConnectionException("interrupted while connecting to the store", e);
+        }
     }
 
     @Override
@@ -126,13 +144,15 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
         return Math.toIntExact(LOGIN_TIMEOUT.toSeconds());
     }
 
-    /** Has no effect. The driver's property {@code loginTimeout} overrides the default. */
+    /** Has no effect. A login ends at the driver's network timeouts, or when its host is no longer the primary. */
     @Override
     public void setLoginTimeout(int seconds) {}
 
+    /** Stops the checks and ends the waits for logins. Open connections remain usable. */
     @Override
-    public void close() {
+    public synchronized void close() {
         closed.stop();
+        connections.forEach(connection -> connection.cancel(false));
     }
 
     private String awaitPrimary() throws SQLException {
@@ -148,16 +168,22 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
         }
     }
 
-    private Connection open(String host, Properties driverProperties) throws SQLException {
-        Properties bounded = new Properties();
-        bounded.setProperty("loginTimeout", Integer.toString(getLoginTimeout()));
-        bounded.putAll(driverProperties);
-        return DriverManager.getConnection(urlsByHost.get(host), bounded);
+    private void logIn(String host, Properties driverProperties, CompletableFuture<Connection> result) {
+        try {
+            Connection connection = DriverManager.getConnection(urlsByHost.get(host), driverProperties);
+            if (!result.complete(connection)) {
+                abort(connection);
+            }
+        } catch (SQLException | RuntimeException | Error e) {
+            result.completeExceptionally(e);
+        }
     }
 
-    private synchronized boolean register(String host, Connection connection) throws SQLException {
-        for (Iterator<Connection> known = connections.iterator(); known.hasNext(); ) {
-            if (known.next().isClosed()) {
+    private synchronized boolean register(String host, CompletableFuture<Connection> connection) throws SQLException {
+        for (Iterator<CompletableFuture<Connection>> known = connections.iterator(); known.hasNext(); ) {
+            CompletableFuture<Connection> each = known.next();
+            if (each.isDone()
+                    && (each.isCompletedExceptionally() || each.resultNow().isClosed())) {
                 known.remove();
             }
         }
@@ -165,8 +191,9 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     }
 
     private void monitor(String host) {
+        String url = urlsByHost.get(host) + "&socketTimeout=" + LOGIN_TIMEOUT.toSeconds();
         do {
-            try (Connection connection = open(host, properties);
+            try (Connection connection = DriverManager.getConnection(url, properties);
                     PreparedStatement check = connection.prepareStatement(FIND_OBSTACLE)) {
                 connection.setNetworkTimeout(Runnable::run, Math.toIntExact(CHECK_TIMEOUT.toMillis()));
                 do {
@@ -194,9 +221,16 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
         if (host.equals(primary.getNow(""))) {
             log.warn("Closing the connections to the store at {}, which {}", host, obstacle);
             primary = new CompletableFuture<>();
-            connections.forEach(PrimaryDataSource::abort);
+            connections.forEach(PrimaryDataSource::discard);
             connections.clear();
             onPrimaryLost.run();
+        }
+    }
+
+    private static void discard(CompletableFuture<Connection> connection) {
+        connection.cancel(false);
+        if (connection.state() == Future.State.SUCCESS) {
+            abort(connection.resultNow());
         }
     }
 

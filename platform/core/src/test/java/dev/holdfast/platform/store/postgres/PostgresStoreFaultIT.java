@@ -16,8 +16,13 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.Socket;
+import java.sql.Connection;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,6 +30,7 @@ import java.util.stream.LongStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ssl.WrappedFactory;
 
 /** Tests the store when its server crashes, fails over or freezes, and when another client freezes. */
 @Tag("system")
@@ -142,6 +148,56 @@ class PostgresStoreFaultIT extends StoreFaultTestBase {
                 eventually.untilAsserted(() -> assertThatThrownBy(() -> store.read(view -> view.revision()))
                         .hasStackTraceContaining(server.address() + "=has no standby to acknowledge commits"));
             }
+        }
+    }
+
+    /** A process that is short of CPU time needs seconds for a TLS handshake, although the server responds at once. */
+    @Test
+    void completesLoginThatIsSlowInTheClient() throws Exception {
+        try (PrimaryDataSource source = followPrimary("socketFactory=" + SlowSocketFactory.class.getName());
+                Connection connection = awaitConnection(source)) {
+            assertThat(connection.isValid(0)).isTrue();
+        }
+    }
+
+    @Test
+    void abandonsLoginWhenPrimaryIsLost() throws Exception {
+        try (PrimaryDataSource source = followPrimary("sslmode=disable&socketTimeout=60");
+                Connection _ = awaitConnection(source)) {
+            server.signal("STOP");
+            try {
+                assertThatThrownBy(source::getConnection)
+                        .isInstanceOf(SQLTransientConnectionException.class)
+                        .hasMessageContaining("is no longer the store's primary");
+            } finally {
+                server.signal("CONT");
+            }
+        }
+    }
+
+    private PrimaryDataSource followPrimary(String options) {
+        String url = "jdbc:postgresql://" + server.address() + ",127.0.0.1:1/postgres?user=postgres&" + options;
+        PrimaryDataSource source = new PrimaryDataSource(url, new Properties(), () -> {});
+        source.start(Thread.ofVirtual().factory());
+        return source;
+    }
+
+    private static Connection awaitConnection(PrimaryDataSource source) {
+        return await().atMost(RECOVERY_TIMEOUT).ignoreExceptions().until(source::getConnection, _ -> true);
+    }
+
+    /** Delays each login by more than the limit for a response of the server. */
+    public static final class SlowSocketFactory extends WrappedFactory {
+
+        @Override
+        public Socket createSocket() throws IOException {
+            try {
+                Thread.sleep(Duration.ofSeconds(4));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException(e);
+            }
+            return new Socket();
         }
     }
 
