@@ -8,7 +8,7 @@ enum Resource {
     HEAP(4, true),
     /** The resident set size, which includes off-heap buffers. */
     RESIDENT(16, true),
-    /** The number of platform threads. Virtual threads count toward the heap. */
+    /** The number of platform threads other than carriers. Virtual threads count toward the heap. */
     THREADS(3, false),
     /** The number of open file descriptors, including sockets. */
     FILES(20, false),

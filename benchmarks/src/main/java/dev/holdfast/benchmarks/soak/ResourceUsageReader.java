@@ -19,6 +19,7 @@ import javax.management.MBeanServerConnection;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import jdk.management.VirtualThreadSchedulerMXBean;
 
 /** Reads the resource usage of another local JVM through JMX and {@code /proc}. Linux only. */
 final class ResourceUsageReader implements AutoCloseable {
@@ -28,6 +29,7 @@ final class ResourceUsageReader implements AutoCloseable {
     private final JMXConnector connector;
     private final MemoryMXBean memory;
     private final ThreadMXBean threads;
+    private final VirtualThreadSchedulerMXBean scheduler;
 
     private ResourceUsageReader(String name, ProcessHandle process, JMXConnector connector) throws IOException {
         this.name = name;
@@ -36,6 +38,7 @@ final class ResourceUsageReader implements AutoCloseable {
         MBeanServerConnection beans = connector.getMBeanServerConnection();
         this.memory = ManagementFactory.getPlatformMXBean(beans, MemoryMXBean.class);
         this.threads = ManagementFactory.getPlatformMXBean(beans, ThreadMXBean.class);
+        this.scheduler = ManagementFactory.getPlatformMXBean(beans, VirtualThreadSchedulerMXBean.class);
     }
 
     @SuppressWarnings("BanJNDI") // The address comes from the local JVM that was just attached.
@@ -53,10 +56,12 @@ final class ResourceUsageReader implements AutoCloseable {
     Map<Series, Long> read() throws IOException {
         memory.gc();
         List<String> files = openFiles();
+        // A burst starts carrier threads up to the scheduler's parallelism. Only more than that can be a leak.
+        int carriers = Math.min(scheduler.getPoolSize(), scheduler.getParallelism());
         return Map.of(
                 new Series(name, Resource.HEAP), memory.getHeapMemoryUsage().getUsed(),
                 new Series(name, Resource.RESIDENT), ResidentMemory.of(process),
-                new Series(name, Resource.THREADS), (long) threads.getThreadCount(),
+                new Series(name, Resource.THREADS), (long) threads.getThreadCount() - carriers,
                 new Series(name, Resource.FILES), (long) files.size(),
                 new Series(name, Resource.CONNECTIONS),
                         files.stream()

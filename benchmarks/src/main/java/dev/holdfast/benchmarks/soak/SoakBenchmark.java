@@ -54,6 +54,8 @@ final class SoakBenchmark extends Benchmark {
     private SoakBenchmark() {}
 
     public static void main(String[] arguments) {
+        // The JDK's client uses its idle connections in turn, so it would keep all that a burst has opened.
+        System.setProperty("jdk.httpclient.connectionPoolSize", "8");
         execute(new SoakBenchmark(), arguments);
     }
 
