@@ -80,6 +80,9 @@ public final class FailureTrackingCommandHandler implements CommandHandler {
             }
             return result;
         } catch (PostgresException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e; // A later command has canceled this one, which closed its connection.
+            }
             String message = command.action().getClass().getSimpleName() + " failed: " + e.getMessage();
             last = Optional.of(new Failure(
                     command.action(),

@@ -248,11 +248,18 @@ public final class LocalServer {
         }
     }
 
-    /** Opens a new session as a client does, and returns the error if that fails. */
-    public Optional<SQLException> newSessionError() {
+    /**
+     * Opens a new session as a client does, and returns the error if that fails.
+     *
+     * @throws InterruptedException if interrupted during the login, which then proves nothing about the server
+     */
+    public Optional<SQLException> newSessionError() throws InterruptedException {
         try (Connection _ = client.connectOrdinary(timeouts().call())) {
             return Optional.empty();
         } catch (SQLException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("canceled");
+            }
             return Optional.of(e);
         }
     }

@@ -13,6 +13,7 @@ import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.platform.tls.PemSocketFactory;
+import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -51,6 +52,7 @@ public final class PostgresClient implements AutoCloseable {
 
     private static final String DATABASE = "postgres";
 
+    /** Limits the wait for each response of the server during a login. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final String MIN_SERVER_VERSION = "14";
@@ -244,8 +246,12 @@ public final class PostgresClient implements AutoCloseable {
      */
     public Connection borrowConnection(Duration timeout) throws SQLException {
         Connection connection = pool.isPresent() ? pool.get().getConnection() : connect(timeout);
-        connection.setNetworkTimeout(Runnable::run, Math.max(1, Math.toIntExact(timeout.toMillis()))); // 0 disables it.
+        setReadTimeout(connection, timeout);
         return connection;
+    }
+
+    private static void setReadTimeout(Connection connection, Duration timeout) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, Math.max(1, Math.toIntExact(timeout.toMillis()))); // 0 disables it.
     }
 
     /**
@@ -407,13 +413,12 @@ public final class PostgresClient implements AutoCloseable {
             if (!TOO_MANY_CONNECTIONS.equals(refused.getSQLState()) && !isCausedBySettings(refused)) {
                 throw refused;
             }
-            Properties properties = textProperties(readTimeout);
+            Properties properties = textProperties();
             properties.setProperty("replication", "database");
             properties.setProperty("preferQueryMode", "simple");
             try {
-                return open(jdbcUrl(DATABASE), properties);
+                return open(jdbcUrl(DATABASE), properties, readTimeout);
             } catch (SQLException e) {
-                // The driver's own message for a read timeout says only that the attempt failed.
                 String reason = NestedExceptionUtils.getMostSpecificCause(e).getMessage();
                 throw new SQLException(
                         refused.getMessage() + "; a replication session also failed: " + reason,
@@ -430,7 +435,7 @@ public final class PostgresClient implements AutoCloseable {
      *     {@link #isNotAuthorized} classify the error
      */
     public Connection connectOrdinary(Duration readTimeout) throws SQLException {
-        return open(jdbcUrl(DATABASE), connectionProperties(readTimeout));
+        return open(jdbcUrl(DATABASE), connectionProperties(), readTimeout);
     }
 
     /** Returns whether a running server refused a session that it had room for and had authenticated. */
@@ -457,19 +462,27 @@ public final class PostgresClient implements AutoCloseable {
      * @throws SQLException if the server is unreachable or refuses the session, or the database does not exist
      */
     public Connection connect(String database, Duration readTimeout) throws SQLException {
-        return open(jdbcUrl(database), textProperties(readTimeout));
+        return open(jdbcUrl(database), textProperties(), readTimeout);
     }
 
-    private static Properties textProperties(Duration readTimeout) {
-        Properties properties = connectionProperties(readTimeout);
+    private static Properties textProperties() {
+        Properties properties = connectionProperties();
         properties.setProperty("prepareThreshold", "0");
         properties.setProperty("binaryTransfer", "false");
         return properties;
     }
 
-    private Connection open(String url, Properties properties) throws SQLException {
+    /**
+     * The driver's {@code loginTimeout} is not used. When it expires, pgjdbc 42.7 continues the login on another thread
+     * and discards the result, so an agent that is short of CPU time would never connect.
+     */
+    private Connection open(String url, Properties properties, Duration readTimeout) throws SQLException {
+        long seconds = Math.clamp(readTimeout.toSeconds(), 1, CONNECT_TIMEOUT.toSeconds());
+        properties.setProperty("connectTimeout", Long.toString(seconds));
+        properties.setProperty("socketTimeout", Long.toString(seconds));
         Connection connection = logIn(url, properties);
         try (Statement statement = connection.createStatement()) {
+            setReadTimeout(connection, readTimeout);
             statement.execute(DISABLE_TRANSACTION_TIMEOUT);
             return connection;
         } catch (SQLException e) {
@@ -493,6 +506,10 @@ public final class PostgresClient implements AutoCloseable {
         try {
             return DriverManager.getConnection(url, properties);
         } catch (SQLException rejected) {
+            if (rejected.getCause() instanceof SocketTimeoutException timeout) {
+                // The driver's own message says only that the attempt failed.
+                throw new SQLException("Connection attempt timed out.", rejected.getSQLState(), timeout);
+            }
             if (fallback.isEmpty() || !isNotAuthorized(rejected)) {
                 throw rejected;
             }
@@ -526,14 +543,11 @@ public final class PostgresClient implements AutoCloseable {
         return "jdbc:postgresql://" + address + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
     }
 
-    private static Properties connectionProperties(Duration readTimeout) {
+    private static Properties connectionProperties() {
         Properties properties = new Properties();
         properties.setProperty("ApplicationName", APPLICATION_NAME);
         properties.setProperty("options", SESSION_OPTIONS);
-        long seconds = Math.max(1, readTimeout.toSeconds());
-        properties.setProperty("connectTimeout", Long.toString(Math.min(seconds, CONNECT_TIMEOUT.toSeconds())));
-        properties.setProperty("loginTimeout", Long.toString(Math.min(seconds, CONNECT_TIMEOUT.toSeconds())));
-        properties.setProperty("socketTimeout", Long.toString(seconds));
+        properties.setProperty("socketFactory", LoginSocketFactory.class.getName());
         properties.setProperty("tcpKeepAlive", "true");
         // Transfers file contents in binary instead of hexadecimal, starting with the first query.
         properties.setProperty("prepareThreshold", "-1");

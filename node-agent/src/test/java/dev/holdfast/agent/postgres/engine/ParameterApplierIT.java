@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,13 +52,18 @@ class ParameterApplierIT {
                 new EngineSettings.Timeouts(TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT));
     }
 
-    private ParameterApplier applier() {
-        PostgresBinaries binaries = new PostgresBinaries(directory, new UnprivilegedUser(directory, Optional.empty()));
+    private PostgresBinaries binaries() {
+        return new PostgresBinaries(directory, new UnprivilegedUser(directory, Optional.empty()));
+    }
+
+    private LocalServer server() {
         Poller poller = new Poller(System::nanoTime, pause -> {});
-        return new ParameterApplier(
-                new LocalServer(
-                        settings(), binaries, poller, new DriftLog(InstantSource.system(), System::nanoTime), () -> {}),
-                binaries);
+        return new LocalServer(
+                settings(), binaries(), poller, new DriftLog(InstantSource.system(), System::nanoTime), () -> {});
+    }
+
+    private ParameterApplier applier() {
+        return new ParameterApplier(server(), binaries());
     }
 
     private NodeParameters status() throws PostgresException {
@@ -96,6 +102,18 @@ class ParameterApplierIT {
 
         assertThat(applier().isConfigured(VALID)).isTrue();
         assertThat(status().digest()).isEqualTo(ServerParameters.digest(VALID));
+    }
+
+    @Test
+    void doesNotTakeCanceledLoginForRefusal() {
+        LocalServer server = server();
+        FutureTask<?> login = new FutureTask<>(() -> {
+            Thread.currentThread().interrupt();
+            return server.newSessionError();
+        });
+        Thread.startVirtualThread(login);
+
+        assertThatThrownBy(login::get).hasCauseInstanceOf(InterruptedException.class);
     }
 
     @Test

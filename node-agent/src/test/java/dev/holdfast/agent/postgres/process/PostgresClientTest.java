@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,19 +23,53 @@ class PostgresClientTest {
     void reportsTimeoutOfReplicationSessionAfterRefusal() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             // The second connection stays in the backlog, and gets no response.
-            Thread.ofPlatform().daemon().start(() -> refuseOneSession(server));
-            PostgresClient client = new PostgresClient(
-                    new Endpoint("127.0.0.1", server.getLocalPort()), "holdfast", "secret", ReplicationTls.DEFAULT);
+            Thread.ofPlatform().daemon().start(() -> refuseOneSession(server, Duration.ZERO));
 
             assertThatExceptionOfType(SQLException.class)
-                    .isThrownBy(() -> client.connect(Duration.ofSeconds(3)))
+                    .isThrownBy(() -> clientOf(server).connect(Duration.ofSeconds(3)))
                     .withMessageContainingAll("too many clients", "timed out")
                     .satisfies(e -> assertThat(e.getSQLState()).isEqualTo(PostgresClient.TOO_MANY_CONNECTIONS));
         }
     }
 
+    @Test
+    void continuesSlowLoginWhileServerResponds() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            Thread.ofPlatform().daemon().start(() -> refuseOneSession(server, Duration.ofMillis(80)));
+
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> clientOf(server).connectOrdinary(Duration.ofSeconds(3)))
+                    .withMessageContaining("too many clients");
+        }
+    }
+
+    @Test
+    void leavesNoLoginInProgressAfterTimeout() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> clientOf(server).connectOrdinary(Duration.ofHours(1)))
+                    .withMessageContaining("timed out");
+
+            server.setSoTimeout(100);
+            try (Socket socket = server.accept()) {
+                socket.setSoTimeout(1000);
+                DataInputStream input = new DataInputStream(socket.getInputStream());
+                input.skipNBytes(input.readInt() - Integer.BYTES);
+                assertThat(input.read()).as("end of the stream").isEqualTo(-1);
+            }
+            assertThatExceptionOfType(SocketTimeoutException.class)
+                    .as("a second attempt")
+                    .isThrownBy(server::accept);
+        }
+    }
+
+    private static PostgresClient clientOf(ServerSocket server) {
+        return new PostgresClient(
+                new Endpoint("127.0.0.1", server.getLocalPort()), "holdfast", "secret", ReplicationTls.DEFAULT);
+    }
+
     /** Declines TLS, and responds to the startup message as a server without a free connection does. */
-    private static void refuseOneSession(ServerSocket server) {
+    private static void refuseOneSession(ServerSocket server, Duration delayPerByte) {
         try (Socket socket = server.accept()) {
             DataInputStream input = new DataInputStream(socket.getInputStream());
             DataOutputStream output = new DataOutputStream(socket.getOutputStream());
@@ -44,8 +79,11 @@ class PostgresClientTest {
             byte[] fields = "SFATAL\0C53300\0Msorry, too many clients already\0\0".getBytes(StandardCharsets.UTF_8);
             output.write('E');
             output.writeInt(Integer.BYTES + fields.length);
-            output.write(fields);
-        } catch (IOException e) {
+            for (byte each : fields) {
+                Thread.sleep(delayPerByte);
+                output.write(each);
+            }
+        } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }
     }
