@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,8 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     private static final Pattern URL = Pattern.compile("(jdbc:postgresql://)([^/?]+,[^/?]+)(/.*)");
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CHECK_LOGIN_READ_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration PRIMARY_WAIT_TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * A standby must have caught up, because a restarted primary shows commits that it has not replicated. A role without
@@ -141,7 +143,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
 
     @Override
     public int getLoginTimeout() {
-        return Math.toIntExact(LOGIN_TIMEOUT.toSeconds());
+        return Math.toIntExact(PRIMARY_WAIT_TIMEOUT.toSeconds());
     }
 
     /** Has no effect. A login ends at the driver's network timeouts, or when its host is no longer the primary. */
@@ -157,7 +159,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
 
     private String awaitPrimary() throws SQLException {
         try {
-            return primary.get(LOGIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return primary.get(PRIMARY_WAIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             synchronized (this) {
                 throw new SQLTransientConnectionException("no host of the store can commit: " + obstacles, e);
@@ -180,6 +182,9 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     }
 
     private synchronized boolean register(String host, CompletableFuture<Connection> connection) throws SQLException {
+        if (closed.await(Duration.ZERO)) {
+            throw new SQLNonTransientConnectionException("the store's data source is closed");
+        }
         for (Iterator<CompletableFuture<Connection>> known = connections.iterator(); known.hasNext(); ) {
             CompletableFuture<Connection> each = known.next();
             if (each.isDone()
@@ -191,7 +196,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     }
 
     private void monitor(String host) {
-        String url = urlsByHost.get(host) + "&socketTimeout=" + LOGIN_TIMEOUT.toSeconds();
+        String url = urlsByHost.get(host) + "&socketTimeout=" + CHECK_LOGIN_READ_TIMEOUT.toSeconds();
         do {
             try (Connection connection = DriverManager.getConnection(url, properties);
                     PreparedStatement check = connection.prepareStatement(FIND_OBSTACLE)) {

@@ -175,6 +175,16 @@ class PostgresStoreFaultIT extends StoreFaultTestBase {
         }
     }
 
+    @Test
+    void startsNoLoginAfterClose() throws Exception {
+        PrimaryDataSource source = followPrimary("sslmode=disable");
+        try (source) {
+            awaitConnection(source).close();
+        }
+
+        assertThatThrownBy(source::getConnection).hasMessageContaining("is closed");
+    }
+
     private PrimaryDataSource followPrimary(String options) {
         String url = "jdbc:postgresql://" + server.address() + ",127.0.0.1:1/postgres?user=postgres&" + options;
         PrimaryDataSource source = new PrimaryDataSource(url, new Properties(), () -> {});
