@@ -131,8 +131,6 @@ public final class CompactRuntime {
     private List<String> command(Program program, List<String> options) {
         List<String> command = new ArrayList<>(java());
         command.addAll(options);
-        // Avoids a full collection each time class loading outgrows the metaspace.
-        command.add("-XX:MetaspaceSize=256m");
         command.add("-Dspring.backgroundpreinitializer.ignore=true");
         if (caches && cache.hasArchive(program)) {
             command.addAll(cache.archivedArguments(program));
