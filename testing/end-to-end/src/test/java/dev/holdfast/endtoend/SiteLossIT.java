@@ -28,6 +28,7 @@ class SiteLossIT {
                 SiteLoss.Result result = loss.run(installation, installation.colocatePrimariesWithController());
 
                 System.out.println(loss + ": " + result);
+                System.out.println("HTTP: " + result.traffic().http());
                 assertThat(result.roles()).containsExactly("store", "database", "controller");
                 assertThat(result.stuck()).isEmpty();
                 assertThat(result.minorityChanges()).isEmpty();

@@ -11,6 +11,7 @@ import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
+import dev.holdfast.quickstart.process.ProgressClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,8 @@ public final class ThreeSites implements AutoCloseable {
         secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         password = secrets.get(Secrets.DATABASE);
-        supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
+        // A site starts beside the two others and their load, so it mostly waits for a CPU.
+        supervisor = new ProcessSupervisor(data, System.out::println, ProgressClock.ofDescendants());
     }
 
     /** Returns why the installation cannot run on this machine, or empty if it can. */
@@ -180,22 +182,32 @@ public final class ThreeSites implements AutoCloseable {
         }
     }
 
-    /** Switches both primaries over to the site of the active controller, and returns that site. */
+    /**
+     * Moves the database's primary and its controller to the site of the store's primary, and returns that site. The
+     * store does not move, because the controller's lease would expire during its switchover.
+     */
     public Site colocatePrimariesWithController() throws IOException, InterruptedException {
-        // The lease can move during a switchover of the store, so every attempt reads it again.
         retry("both primaries are in the controller's site", () -> {
             requireHealthy();
-            Site target = controllerSite();
-            for (SiteProcess cluster : CLUSTERS) {
-                if (!primarySite(cluster).equals(target)) {
-                    String node = cluster.nameIn(target.number());
-                    String path = cluster == SiteProcess.STORE ? STORE_PATH : DATABASE_PATH;
-                    control(target).post(path + "/switchover", "{\"target\": \"" + node + "\"}");
-                    throw new AssertionError(node + " is not the primary yet");
-                }
+            Site target = primarySite(SiteProcess.STORE);
+            if (!primarySite(SiteProcess.DATABASE).equals(target)) {
+                String node = SiteProcess.DATABASE.nameIn(target.number());
+                control(target).post(DATABASE_PATH + "/switchover", "{\"target\": \"" + node + "\"}");
+                throw new AssertionError(node + " is not the primary yet");
+            }
+            if (!controllerSite().equals(target)) {
+                expireControllerLease();
+                throw new AssertionError("the controller is not in " + target + " yet");
             }
         });
         return primarySite(SiteProcess.DATABASE);
+    }
+
+    private void expireControllerLease() throws SQLException {
+        try (Connection connection = connectToPrimary(sites, SiteProcess.STORE);
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("UPDATE lease SET expires_at = now() WHERE name = 'primary-db'");
+        }
     }
 
     /** Returns a handle that signals the process together with its PostgreSQL server, if it has one. */
