@@ -59,7 +59,8 @@ class HelmUpgradeIT {
 
         installation.underLoad("upgrade the agents", () -> shell.run("helm upgrade" + RELEASE + VALUES + WAIT));
         installation.awaitVersions(versions.current(), versions.current());
-        installation.underLoad("rollback", () -> shell.run("helm rollback holdfast 1" + WAIT));
+        // The rollback replaces the pods of both upgrades, so it gets the time of both.
+        installation.underLoad("rollback", () -> shell.run("helm rollback holdfast 1" + WAIT + " --timeout 12m"));
         installation.awaitVersions(versions.previous(), versions.previous());
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
     }

@@ -3,6 +3,7 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -51,6 +52,7 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
     void underLoad(String name, Executable action) throws Throwable {
         awaitHealthy();
         database().acknowledgeFailovers();
+        long revision = control.latestRevision();
         try (WriteTraffic writers =
                         new WriteTraffic(new WriteTraffic.Target(listener, Map.of(), password), WRITE_INTERVAL);
                 OpenLoopLoad load = OpenLoopLoad.start(gateway, REQUESTS_PER_SECOND)) {
@@ -64,6 +66,23 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
             assertThat(requests.errors()).isEmpty();
             assertThat(rows.lost()).isEmpty();
             assertThat(rows.splitBrain()).isEmpty();
+        } finally {
+            printEventsAfter(revision);
+        }
+    }
+
+    /** The journal explains an outage even after the pods and their logs are gone. */
+    private void printEventsAfter(long revision) throws InterruptedException {
+        try {
+            for (JsonNode event : control.eventsAfter(revision, ".*")) {
+                System.out.printf(
+                        "%s %s %s%n",
+                        event.path("at").asString(),
+                        event.path("type").asString(),
+                        event.path("message").asString());
+            }
+        } catch (IOException e) {
+            System.out.println("cannot read the journal: " + e);
         }
     }
 
