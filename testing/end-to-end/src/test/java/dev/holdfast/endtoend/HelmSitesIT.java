@@ -102,6 +102,7 @@ class HelmSitesIT {
         String gateway = east.gateway();
         eventually().until(() -> Http.get(gateway + "/").body().contains("web-west"));
         String primary = database.primaryNode();
+        assertThat(primary).as("the primary before the fault").startsWith("db-west");
 
         try (OpenLoopLoad load = OpenLoopLoad.start(gateway, 20)) {
             // The retry budget follows the requests of the last 10 s.
