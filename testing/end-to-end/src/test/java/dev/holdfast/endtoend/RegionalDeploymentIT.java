@@ -189,7 +189,7 @@ class RegionalDeploymentIT {
 
     @Test
     void limitsFailingCanaryToItsTrafficShareAndRegion() throws Exception {
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(1))) {
+        try (OpenLoopLoad load = startLightLoad().runFor(Duration.ofSeconds(1))) {
             ObjectNode release = release("faulty");
             release.withObjectProperty("environment").put("FAULT", "500");
             String faulty = deployments.deploy("sample", release.toString(), """
