@@ -12,9 +12,6 @@ public final class Jvm {
     /** Uses a single-threaded collector, because a dozen JVMs share one small machine. */
     public static final List<String> COMMON_OPTIONS = List.of(
             "-XX:+UseSerialGC",
-            // With the default sizes, loading or compiling code that has not run before causes full collections.
-            "-XX:ReservedCodeCacheSize=240m",
-            "-XX:MetaspaceSize=256m",
             "-XX:+ExitOnOutOfMemoryError",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");

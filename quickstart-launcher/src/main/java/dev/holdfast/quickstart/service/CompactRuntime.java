@@ -113,7 +113,7 @@ public final class CompactRuntime {
                 .toList();
         return command(
                 new Program(Services.COMBINED, jars, CombinedServices.class.getName()),
-                List.of("-Xms192m", "-Xmn48m", "-Xmx512m"));
+                List.of("-Xms192m", "-Xmn48m", "-Xmx512m", Services.LARGE_CODE_CACHE));
     }
 
     /** Returns the command that runs an agent. Its working directory must be the data directory. */
@@ -131,6 +131,8 @@ public final class CompactRuntime {
     private List<String> command(Program program, List<String> options) {
         List<String> command = new ArrayList<>(java());
         command.addAll(options);
+        // Avoids a full collection each time class loading outgrows the metaspace.
+        command.add("-XX:MetaspaceSize=256m");
         command.add("-Dspring.backgroundpreinitializer.ignore=true");
         if (caches && cache.hasArchive(program)) {
             command.addAll(cache.archivedArguments(program));

@@ -58,6 +58,9 @@ public final class Services {
             "-Xmx96m",
             "-Dspring.aot.enabled=true");
 
+    /** With C1's default of 48 MiB, code that runs for the first time, as in a failover, causes full collections. */
+    static final String LARGE_CODE_CACHE = "-XX:ReservedCodeCacheSize=240m";
+
     private static final String HOST = "http://127.0.0.1:";
 
     /** Slightly longer than the services' own drain timeout. */
@@ -108,7 +111,7 @@ public final class Services {
                 Stream.concat(AGENT_OPTIONS.stream(), Stream.of("-XX:TieredStopAtLevel=1"))
                         .toList();
             case HOST_AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1");
-            default -> List.of("-Xmx192m", "-XX:TieredStopAtLevel=1");
+            default -> List.of("-Xmx192m", "-XX:TieredStopAtLevel=1", LARGE_CODE_CACHE, "-XX:MetaspaceSize=256m");
         };
         return Stream.concat(Jvm.COMMON_OPTIONS.stream(), specific.stream()).toList();
     }
