@@ -3,10 +3,12 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agent.postgres.config.DeclaredParameters.StoredParameters;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.ReloadRequest;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.NodeProblem;
@@ -68,6 +70,36 @@ class SessionsOnPostgresIT {
             assertThat(node.api().reload(reload).failure()).isEmpty();
             assertThat(configure(node, valid).outcome()).isEqualTo(CommandOutcome.DONE);
         }
+    }
+
+    @Test
+    void keepsLastKnownGoodParametersUntilALoginSucceeds() throws Exception {
+        try (AgentUnderTest node = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            node.execute(1, 1, new CommandAction.Create());
+            configure(node, Map.of("max_connections", "60"));
+            // Imitates clients that take every connection as soon as the server has restarted.
+            node.sql("""
+                    CREATE FUNCTION refuse() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN
+                        IF current_setting('max_connections') = '60' AND pg_backend_pid() IN (
+                                SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend') THEN
+                            RAISE too_many_connections;
+                        END IF;
+                    END $$;
+                    CREATE EVENT TRIGGER refuse ON login EXECUTE FUNCTION refuse()""");
+
+            node.execute(1, 2, new CommandAction.Restart("full"));
+            assertThat(lastKnownGood(node)).isEmpty();
+
+            Files.writeString(node.data().resolve("postgresql.auto.conf"), "event_triggers = off\n");
+            node.execute(1, 3, new CommandAction.Restart("free"));
+            assertThat(lastKnownGood(node)).containsEntry("max_connections", "60");
+        }
+    }
+
+    private static Map<String, String> lastKnownGood(AgentUnderTest node) {
+        return HoldfastJson.jsonMapper()
+                .readValue(node.data().resolveSibling("agent/parameters.json"), StoredParameters.class)
+                .lastKnownGood();
     }
 
     @Test

@@ -224,20 +224,22 @@ public final class LocalServer {
         try {
             postmaster.start(binaries);
             awaitObservation(whileStarting);
-            stopIfParametersRefuseSessions();
+            verifyNewParameters();
         } catch (PostgresException e) {
             startWithLastKnownGood(e, whileStarting);
         }
-        parameters.markKnownGood();
     }
 
-    /** Treats new parameters with which the server runs, but admits no client, like those with which it exits. */
-    private void stopIfParametersRefuseSessions() throws PostgresException, InterruptedException {
+    /**
+     * Marks new parameters as known good if a login succeeds, and stops the server if they lock clients out. A login
+     * that times out or finds the server full proves neither, so the next start checks them again.
+     */
+    private void verifyNewParameters() throws PostgresException, InterruptedException {
         if (parameters.load().matchesLastKnownGood() || lastWritten.isEmpty()) {
             return;
         }
-        Optional<SQLException> refusal = newSessionError().filter(PostgresClient::isCausedBySettings);
-        if (refusal.isPresent()) {
+        Optional<SQLException> refusal = newSessionError();
+        if (refusal.isPresent() && PostgresClient.isCausedBySettings(refusal.get())) {
             stop(Postmaster.ShutdownMode.FAST);
             throw new PostgresException(describeRefusal(refusal.get()), refusal.get());
         }
@@ -245,6 +247,11 @@ public final class LocalServer {
         if (lockout.isPresent()) {
             stop(Postmaster.ShutdownMode.FAST);
             throw new PostgresException(lockout.get());
+        }
+        if (refusal.isEmpty()) {
+            parameters.markKnownGood();
+        } else {
+            log.warn("Cannot verify the new parameters, because {}", describeRefusal(refusal.get()));
         }
     }
 
