@@ -73,7 +73,6 @@
     <archunit.version>1.5.0</archunit.version>
     <jqwik.version>1.10.1</jqwik.version>
     <grpc-java.version>1.85.1</grpc-java.version>
-    <embedded-redis.version>1.4.3</embedded-redis.version>
     <jackson-databind-nullable.version>0.2.13</jackson-databind-nullable.version>
     <playwright.version>1.62.0</playwright.version>
     <axe-core.version>4.10.2</axe-core.version>
@@ -240,12 +239,6 @@
         <groupId>io.grpc</groupId>
         <artifactId>grpc-services</artifactId>
         <version>${grpc-java.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.github.codemonstur</groupId>
-        <artifactId>embedded-redis</artifactId>
-        <version>${embedded-redis.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

@@ -15,6 +15,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.tls.ClientBundles;
+import dev.holdfast.testing.BackupTools;
 import dev.holdfast.testing.FreePort;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -23,6 +24,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -49,7 +51,6 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
-import redis.embedded.RedisServer;
 
 /**
  * Runs each check type against real servers on the loopback interface. Checks are written as in a cluster declaration.
@@ -203,15 +204,19 @@ class ProtocolProbesIT {
 
     @Test
     void checksRedisPingAndRole() throws IOException {
+        Path program = BackupTools.require(
+                BackupTools.onPath("redis-server").findFirst(), "Redis; run apt-get install redis-server");
         int port = FreePort.find();
-        RedisServer redis = RedisServer.newRedisServer()
-                .bind("127.0.0.1")
-                .port(port)
-                .setting("save \"\"")
-                .setting("requirepass secret")
-                .build();
-        redis.start();
-        opened.add(redis::stop);
+        Process redis = new ProcessBuilder(program.toString(), "-")
+                .redirectErrorStream(true)
+                .start();
+        opened.add(redis::destroyForcibly);
+        try (Writer configuration = redis.outputWriter()) {
+            configuration.write("bind 127.0.0.1\nport " + port + "\nsave ''\nrequirepass secret\n");
+        }
+        assertThat(redis.inputReader().lines().anyMatch(line -> line.contains("Ready to accept connections")))
+                .as("Redis has started")
+                .isTrue();
 
         assertThat(probe(port, "'type': 'REDIS', 'authorization': 'secret'")).isEqualTo("SUCCESS: Redis returned PONG");
         assertThat(probe(port, "'type': 'REDIS', 'authorization': 'secret', 'redis': {'role': 'MASTER'}"))
