@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,11 +57,7 @@ public record ErrorWindow(
         Map<String, Map<ClusterId, Counts>> latest = new HashMap<>(counters);
         Map<ClusterId, Counts> added = new HashMap<>();
         reports.forEach((address, report) -> {
-            Map<ClusterId, Counts> current = report.forwarded().stream()
-                    .collect(Collectors.toMap(
-                            GatewayTrafficView.Forwarded::cluster,
-                            forwarded -> new Counts(forwarded.responses(), forwarded.errors()),
-                            Counts::plus));
+            Map<ClusterId, Counts> current = countsOf(report);
             Map<ClusterId, Counts> before = latest.put(address, current);
             if (before != null) {
                 current.forEach((cluster, counts) ->
@@ -73,6 +68,16 @@ public record ErrorWindow(
                 .filter(increase -> increase.at().plus(LENGTH).isAfter(at))
                 .toList();
         return new ErrorWindow(latest, recent, complete ? Optional.of(at) : completeAt);
+    }
+
+    /** A request that reached no node, as when the remaining ones are overloaded, is an error too. */
+    private static Map<ClusterId, Counts> countsOf(GatewayTrafficView report) {
+        Map<ClusterId, Counts> counts = new HashMap<>();
+        report.unforwarded().forEach((cluster, rejected) -> counts.put(cluster, new Counts(rejected, rejected)));
+        for (GatewayTrafficView.Forwarded forwarded : report.forwarded()) {
+            counts.merge(forwarded.cluster(), new Counts(forwarded.responses(), forwarded.errors()), Counts::plus);
+        }
+        return counts;
     }
 
     private Map<ClusterId, Counts> totals() {

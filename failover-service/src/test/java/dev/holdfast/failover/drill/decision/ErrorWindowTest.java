@@ -46,4 +46,20 @@ class ErrorWindowTest {
     void countsFromZeroAfterGatewayRestart() {
         assertThat(sample(baseline, 1, 40, 10).violation(5).orElseThrow()).startsWith("10 of the last 40");
     }
+
+    @Test
+    void countsRequestsThatReachedNoNodeAsErrors() {
+        ClusterId shop = new ClusterId("shop");
+        GatewayTrafficView overloaded = new GatewayTrafficView(
+                false,
+                Optional.empty(),
+                List.of(new GatewayTrafficView.Forwarded(shop, new RegionId("eu"), 1_070, 500, Duration.ZERO)),
+                Map.of(shop, 30L),
+                List.of(),
+                Optional.empty());
+
+        ErrorWindow window = baseline.with(Instant.EPOCH.plusSeconds(1), Map.of("gateway", overloaded), true);
+
+        assertThat(window.violation(5)).get().asString().startsWith("30 of the last 100");
+    }
 }
