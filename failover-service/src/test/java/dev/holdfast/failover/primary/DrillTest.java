@@ -42,6 +42,11 @@ class DrillTest extends DrPlanTestBase {
             - {id: approve, approval: {message: Continue?}}
             """;
 
+    private static final String PROMOTE_AND_APPROVE = """
+            - {id: promote, switchover: {cluster: db}}
+            - {id: approve, approval: {message: Continue?}}
+            """;
+
     private DrillReport report(OperationId id) {
         finish(id);
         return store.read(view -> DrillReports.require(view, id));
@@ -222,6 +227,34 @@ class DrillTest extends DrPlanTestBase {
         assertThat(report.outcome().orElseThrow()).contains("region eu has failed");
         assertThat(report.rto().measured()).isEmpty();
         assertThat(region.changes).isEmpty();
+    }
+
+    @Test
+    void doesNotStartWhileAnApplicationOutsideThePlanIsDown() {
+        DrPlan plan = declareSteps(PROMOTE_AND_APPROVE);
+        setShopHealth(HealthStatus.UNHEALTHY);
+
+        assertThatThrownBy(() -> drill(plan, DrillMode.LIVE)).hasMessageContaining("cluster shop is down");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HEALTHY, SUCCEEDED, MET", "UNHEALTHY, ABORTED, INCONCLUSIVE"})
+    void passesOnlyIfApplicationsRecoverByTheEndOfTheHold(HealthStatus atEnd, State state, Verdict rto) {
+        OperationId id = drillUntilApproval(PROMOTE_AND_APPROVE);
+        setShopHealth(HealthStatus.UNHEALTHY);
+        IntStream.range(0, 3).forEach(_ -> tick());
+        setShopHealth(atEnd);
+        confirm(id);
+
+        DrillReport report = report(id);
+
+        assertThat(report.state()).isEqualTo(state);
+        assertThat(report.rto().verdict()).isEqualTo(rto);
+    }
+
+    private void setShopHealth(HealthStatus status) {
+        setHealth("shop-eu", status);
+        setHealth("shop-us", status);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -157,13 +158,33 @@ public final class DrillPlanner {
             }
         }
         for (ClusterSnapshot cluster : affectedClusters(view, plan)) {
-            cluster.nodes().stream()
-                    .filter(node -> node.adminState() == AdminState.ENABLED)
-                    .flatMap(node -> cluster.healthOf(node.id()).stream())
+            healthOfEnabledNodes(cluster)
                     .filter(health -> health.status() != HealthStatus.HEALTHY)
                     .forEach(health -> incidents.add("node " + health.node() + " is " + health.status()));
         }
+        incidents.addAll(outages(view));
         return incidents;
+    }
+
+    /**
+     * Describes the clusters without a primary that are down because of failed checks. This covers all clusters,
+     * because a plan does not say which applications depend on its databases.
+     */
+    static List<String> outages(StateView view) {
+        return view.clusters().stream()
+                .filter(cluster -> cluster.spec().failoverPolicy().isEmpty())
+                .map(view::clusterSnapshot)
+                .filter(ClusterSnapshot::unavailable)
+                .filter(cluster ->
+                        healthOfEnabledNodes(cluster).anyMatch(health -> health.status() == HealthStatus.UNHEALTHY))
+                .map(cluster -> "cluster " + cluster.cluster().id() + " is down (repair its nodes, or drain them)")
+                .toList();
+    }
+
+    private static Stream<NodeHealth> healthOfEnabledNodes(ClusterSnapshot cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.adminState() == AdminState.ENABLED)
+                .flatMap(node -> cluster.healthOf(node.id()).stream());
     }
 
     /** Returns the clusters that the plan names, or that have a node in a region whose traffic it changes. */

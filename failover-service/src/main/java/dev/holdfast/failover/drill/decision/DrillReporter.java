@@ -141,7 +141,11 @@ public final class DrillReporter {
                         missing.isEmpty(),
                         "The longest chain of waits and scratch restores, each until its database was open."
                                 + unmeasured(missing))
-                : Measurement.of(objective, Optional.empty(), false, "No step was carried out.");
+                : Measurement.of(
+                        objective,
+                        Optional.empty(),
+                        false,
+                        "No scratch restore has succeeded, and only a live drill carries out other steps.");
     }
 
     private Measurement rpo(Duration objective) {

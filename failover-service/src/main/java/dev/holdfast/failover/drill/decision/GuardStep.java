@@ -61,7 +61,7 @@ final class GuardStep extends RunStep {
         return cluster.nodes().stream().anyMatch(cluster::takesTraffic);
     }
 
-    /** Gateways do not count the requests that they reject for lack of a node. */
+    /** The error rate does not show the outage of a cluster that has few requests. */
     private Optional<String> clusterWithoutNodes() {
         return Arrays.stream(stored(SERVING).orElseThrow().split(",", -1))
                 .filter(id -> !id.isEmpty())
@@ -78,9 +78,15 @@ final class GuardStep extends RunStep {
                         .or(this::clusterWithoutNodes)
                         .or(this::missingReports)
                         .flatMap(reason -> failed(reason)))
-                .or(() -> hasHoldEnded()
-                        ? succeeded("The drill was not aborted. " + window.describe())
-                        : Optional.empty());
+                .or(() -> hasHoldEnded() ? evaluateRecovery() : Optional.empty());
+    }
+
+    /** An application may fail its checks while its database moves, but it must have recovered by now. */
+    private Optional<StepResult> evaluateRecovery() {
+        List<String> outages = DrillPlanner.outages(snapshot.view());
+        return outages.isEmpty()
+                ? succeeded("The drill was not aborted. " + window.describe())
+                : failed("At the end of the hold, " + outages.getFirst() + ".");
     }
 
     private Optional<String> missingReports() {
