@@ -55,8 +55,8 @@ class DisplayTest {
         assertThat(cli.run("status").assertExit(ExitCode.OK).out()).isEqualTo("""
                 Warning: the store is unreachable, so this is the gateway's last known state.
 
-                REGION   ROUTING   SERVING   ZONES
-                eu       50%       2/4       a, b
+                REGION   ROUTING   IN-ROTATION   ZONES
+                eu       50%       2/4           a, b
 
                 Cluster db: 2 of 3 nodes healthy, primary db-1, STEADY, epoch 4
                 Availability: 99.899% in 30 days, objective 99.9%, error budget exhausted, unobserved 61s

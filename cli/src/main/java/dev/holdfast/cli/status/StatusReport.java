@@ -76,7 +76,7 @@ final class StatusReport {
     }
 
     private static String regions(JsonNode regions) {
-        Table table = new Table(List.of("REGION", "ROUTING", "SERVING", "ZONES"));
+        Table table = new Table(List.of("REGION", "ROUTING", "IN-ROTATION", "ZONES"));
         for (JsonNode region : regions) {
             int share = region.path("share").asInt(100);
             table.add(List.of(
