@@ -144,7 +144,6 @@ class WorkTest {
             evacuation | {'phase': 'EVACUATED'}                                                   | OK
             evacuation | {'phase': 'EVACUATED', 'remainingPrimaries': ['db']}                     | TIMEOUT
             evacuation | {'phase': 'ENDED'}                                                       | FAILED
-            drill      | {'state': 'SUCCEEDED', 'endedAt': 't', 'rto': {'verdict': 'INCONCLUSIVE'}} | OK
             drill      | {'state': 'SUCCEEDED', 'endedAt': 't', 'rpo': {'verdict': 'MISSED'}}     | FAILED
             drill      | {'state': 'RUNNING', 'rto': {'verdict': 'MISSED'}}                       | TIMEOUT
             drill      | {'state': 'ABORTED', 'endedAt': 't'}                                     | FAILED
@@ -189,5 +188,22 @@ class WorkTest {
         cli.run("switchover db --at 2026-03-01T12:00:00Z --wait").assertExit(ExitCode.USAGE);
 
         assertThat(cli.requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            DRY_RUN, check,      INCONCLUSIVE, INCONCLUSIVE, OK
+            SCRATCH, check,      INCONCLUSIVE, INCONCLUSIVE, INCONCLUSIVE
+            SCRATCH, restore,    MET,          INCONCLUSIVE, INCONCLUSIVE
+            SCRATCH, restore,    INCONCLUSIVE, MISSED,       FAILED
+            LIVE,    failover,   MET,          MET,          OK
+            LIVE,    evacuation, MET,          INCONCLUSIVE, OK
+            """)
+    void drillSucceedsOnlyIfItMeasuredWhatItShould(String mode, String step, String rto, String rpo, ExitCode exit) {
+        cli.on("GET /drills/x", """
+                {'state': 'SUCCEEDED', 'endedAt': 't', 'mode': '%s', 'steps': [{'kind': '%s'}],
+                 'rto': {'verdict': '%s'}, 'rpo': {'verdict': '%s'}}""".formatted(mode, step, rto, rpo));
+
+        cli.run("wait drill x").assertExit(exit);
     }
 }

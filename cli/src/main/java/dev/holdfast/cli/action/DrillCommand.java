@@ -13,7 +13,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Starts a drill. */
-@Command(name = "drill", description = "Test a DR plan. With --wait, fails if the drill misses an objective.")
+@Command(
+        name = "drill",
+        description = "Test a DR plan. With --wait, fails if a scratch or live drill does not prove the objectives.")
 public final class DrillCommand extends StartCommand {
 
     @Parameters(paramLabel = "PLAN", description = "ID of the DR plan.")

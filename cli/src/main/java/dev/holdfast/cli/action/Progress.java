@@ -2,6 +2,7 @@ package dev.holdfast.cli.action;
 
 import static dev.holdfast.cli.output.Json.text;
 
+import dev.holdfast.cli.exit.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +20,22 @@ import tools.jackson.databind.node.ObjectNode;
 public record Progress(State state, List<String> lines, String summary) {
 
     public enum State {
-        RUNNING,
-        SUCCEEDED,
-        FAILED
+        RUNNING(ExitCode.TIMEOUT),
+        SUCCEEDED(ExitCode.OK),
+        /** The work has ended without proving what it was started to prove. */
+        INCONCLUSIVE(ExitCode.INCONCLUSIVE),
+        FAILED(ExitCode.FAILED);
+
+        private final ExitCode exitCode;
+
+        State(ExitCode exitCode) {
+            this.exitCode = exitCode;
+        }
+
+        /** Returns the exit code of a command that stops waiting in this state. */
+        public ExitCode exitCode() {
+            return exitCode;
+        }
     }
 
     static Progress ofOperation(JsonNode operation) {
@@ -141,9 +155,22 @@ public record Progress(State state, List<String> lines, String summary) {
                 state = text(objective, "verdict").equals("MISSED") ? State.FAILED : state;
             }
         }
+        if (state == State.SUCCEEDED && lacksMeasurement(report)) {
+            state = State.INCONCLUSIVE;
+        }
         report.path("notes").forEach(note -> summary.add(note.asString()));
         return new Progress(
                 state, stepLines(text(report, "id"), operation.isObject() ? operation : report), summary.toString());
+    }
+
+    /** A dry run is not meant to measure anything, and a plan that moves no data has no RPO to measure. */
+    private static boolean lacksMeasurement(JsonNode drill) {
+        boolean movesData = drill.path("steps")
+                .valueStream()
+                .anyMatch(step -> List.of("switchover", "failover", "restore").contains(text(step, "kind")));
+        boolean met = text(drill, "rto/verdict").equals("MET")
+                && (!movesData || text(drill, "rpo/verdict").equals("MET"));
+        return !met && !text(drill, "mode").equals("DRY_RUN");
     }
 
     /** Compares the store with the response that accepted the request, which still names the former primary. */

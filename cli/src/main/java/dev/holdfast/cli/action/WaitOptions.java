@@ -93,7 +93,8 @@ public final class WaitOptions {
             output.print(terminal, result.resource(), result.progress()::summary);
         }
         if (!succeeded) {
-            throw new CommandException(ExitCode.FAILED, result.progress().summary());
+            throw new CommandException(
+                    result.progress().state().exitCode(), result.progress().summary());
         }
     }
 }

@@ -80,11 +80,7 @@ public final class RolloutCommand {
             }
             Progress progress = DeploymentProgress.of(deployment);
             output.print(session.terminal(), deployment, progress::summary);
-            return switch (progress.state()) {
-                case SUCCEEDED -> ExitCode.OK.value();
-                case FAILED -> ExitCode.FAILED.value();
-                case RUNNING -> ExitCode.TIMEOUT.value();
-            };
+            return progress.state().exitCode().value();
         }
     }
 

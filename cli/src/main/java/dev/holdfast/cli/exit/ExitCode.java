@@ -11,7 +11,9 @@ public enum ExitCode {
     UNAVAILABLE(6, "The API is unreachable or failed. A change may or may not have been applied."),
     FAILED(7, "The awaited work failed, or was canceled or superseded, or a drill missed an objective."),
     TIMEOUT(8, "`--timeout` expired, or `rollout status --no-wait` found no result yet. The work continues."),
-    INCONCLUSIVE(9, "`apply --dry-run` could not validate a change that depends on an earlier one, and rejected none."),
+    INCONCLUSIVE(
+            9,
+            "`apply --dry-run` could not validate a change that depends on an earlier one, or a scratch or live drill could not measure an objective."),
     INTERNAL(70, "The command could not be built or started, or it has a defect.");
 
     private final int value;
