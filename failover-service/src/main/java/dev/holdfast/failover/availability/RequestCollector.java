@@ -15,6 +15,7 @@ import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
@@ -226,8 +227,13 @@ final class RequestCollector implements Reconciler<String> {
                     .filter(at -> at.isAfter(now.minus(INTERVAL.multipliedBy(2))))
                     .max(Comparator.naturalOrder())
                     .orElse(now);
-            long since = unservedSince.computeIfAbsent(id, _ -> changedAt).getEpochSecond();
-            return second -> second >= since;
+            Instant since = unservedSince.computeIfAbsent(id, _ -> changedAt);
+            Optional<Instant> recoveredAt = findBriefRecovery(cluster, since);
+            if (recoveredAt.isEmpty()) {
+                return from(since);
+            }
+            unservedSince.put(id, changedAt);
+            return between(since, recoveredAt.get()).or(from(changedAt));
         }
         Instant since = unservedSince.remove(id);
         if (since == null) {
@@ -237,7 +243,32 @@ final class RequestCollector implements Reconciler<String> {
                 .filter(since::isBefore)
                 .min(Comparator.naturalOrder())
                 .orElse(since);
-        return second -> second >= since.getEpochSecond() && second < until.getEpochSecond();
+        return between(since, until);
+    }
+
+    private static LongPredicate from(Instant start) {
+        return second -> second >= start.getEpochSecond();
+    }
+
+    private static LongPredicate between(Instant start, Instant end) {
+        return from(start).and(from(end).negate());
+    }
+
+    /** Nodes can recover and fail again between two collections, so that only the journal has their recovery. */
+    private Optional<Instant> findBriefRecovery(ClusterSnapshot cluster, Instant downSince) {
+        if (verdictChanges(cluster, HealthStatus.UNHEALTHY).noneMatch(downSince::isBefore)) {
+            return Optional.empty();
+        }
+        JournalFilter recoveries = JournalFilter.of(
+                        Set.of(EventType.NODE_BECAME_HEALTHY, EventType.NODE_BECAME_DEGRADED),
+                        Optional.of(cluster.cluster().id()))
+                .withFrom(Optional.of(downSince));
+        return journal.apply(recoveries).stream()
+                .filter(event -> cluster.nodes().stream()
+                        .anyMatch(node -> event.entry().node().equals(Optional.of(node.id()))
+                                && node.adminState() == AdminState.ENABLED))
+                .map(JournalEvent::at)
+                .min(Comparator.naturalOrder());
     }
 
     private static Stream<Instant> verdictChanges(ClusterSnapshot cluster, HealthStatus status) {

@@ -1,6 +1,7 @@
 package dev.holdfast.failover.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.api.gateway.RequestOutcomesApi;
 import dev.holdfast.api.gateway.RequestOutcomesView;
@@ -8,7 +9,9 @@ import dev.holdfast.api.gateway.RequestOutcomesView.OutcomesInSecond;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.availability.Rollup;
+import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
@@ -33,7 +36,7 @@ class RequestCollectorTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
     private final Cluster shop = StoreFixtures.cluster("shop");
-    private List<JournalEvent> failedChecks = List.of();
+    private List<JournalEvent> journal = List.of();
     private ClusterState state = new ClusterState(
             Revision.NONE,
             List.of(),
@@ -42,7 +45,7 @@ class RequestCollectorTest {
     private final Map<String, RequestOutcomesApi> gateways = new HashMap<>();
     private AvailabilityRecorder recorder = new AvailabilityRecorder(history);
     private RequestCollector collector =
-            new RequestCollector(() -> gateways, () -> state, history, recorder, _ -> failedChecks);
+            new RequestCollector(() -> gateways, () -> state, history, recorder, _ -> journal);
     private Instant now = START;
 
     /** Adds a gateway with ten requests in every second, of which {@code bad} returns the number that fail. */
@@ -86,7 +89,7 @@ class RequestCollectorTest {
         assertThat(incidents()).singleElement().matches(Incident::ongoing);
 
         recorder = new AvailabilityRecorder(history);
-        collector = new RequestCollector(() -> gateways, () -> state, history, recorder, _ -> failedChecks);
+        collector = new RequestCollector(() -> gateways, () -> state, history, recorder, _ -> journal);
 
         assertThat(collectUntil(70)).isEqualTo(new Rollup(shop.id(), START, START.plusSeconds(70), 1032, 368, 70_000));
         assertThat(incidents()).singleElement().satisfies(incident -> {
@@ -117,13 +120,8 @@ class RequestCollectorTest {
     @Test
     void namesNodesThatRecoveredBeforeTheirOutageWasCollected() {
         addGateway("a", false, 0, second -> second > 1 && second < 8 ? 10 : 0);
-        Node node = StoreFixtures.node("shop-1", "shop", "eu", "a");
-        NodeHealth recovered = StoreFixtures.healthy("shop-1").withSince(START.plusSeconds(8));
-        state = new ClusterState(
-                Revision.NONE,
-                List.of(),
-                Map.of(shop.id(), ClusterSnapshot.of(shop, List.of(node), List.of(recovered), Optional.empty())));
-        failedChecks = List.of(new JournalEvent(
+        setOnlyNode(StoreFixtures.healthy("shop-1").withSince(START.plusSeconds(8)));
+        journal = List.of(new JournalEvent(
                 Revision.NONE,
                 START.plusSeconds(3),
                 Optional.empty(),
@@ -134,5 +132,46 @@ class RequestCollectorTest {
         assertThat(incidents())
                 .extracting(Incident::cause)
                 .containsExactly("Nodes were down: node shop-1 is UNHEALTHY.");
+    }
+
+    @Test
+    void separatesOutagesWithARecoveryBetweenTwoCollections() {
+        List<OutcomesInSecond> served = List.of(new OutcomesInSecond(START.getEpochSecond() + 14, 1, 0, 1));
+        gateways.put("a", _ -> new RequestOutcomesView(false, Instant.EPOCH, now, Map.of(shop.id(), served)));
+        failOnlyNodeAt(5);
+        collectUntil(10);
+
+        journal = List.of(new JournalEvent(
+                Revision.NONE,
+                START.plusSeconds(14),
+                Optional.empty(),
+                JournalEntry.of(EventType.NODE_BECAME_HEALTHY, "health-service", "node shop-1 is HEALTHY")
+                        .about(shop.id(), new NodeId("shop-1"))));
+        failOnlyNodeAt(22);
+        collectUntil(20);
+        collectUntil(30);
+
+        assertThat(incidents())
+                .extracting(Incident::startedAt, Incident::until)
+                .containsExactly(
+                        tuple(START.plusSeconds(22), START.plusSeconds(30)),
+                        tuple(START.plusSeconds(5), START.plusSeconds(14)));
+    }
+
+    private void failOnlyNodeAt(int second) {
+        setOnlyNode(StoreFixtures.healthy("shop-1")
+                .with()
+                .status(HealthStatus.UNHEALTHY)
+                .decided(Optional.of(HealthStatus.UNHEALTHY))
+                .since(START.plusSeconds(second))
+                .build());
+    }
+
+    private void setOnlyNode(NodeHealth health) {
+        Node node = StoreFixtures.node("shop-1", "shop", "eu", "a");
+        state = new ClusterState(
+                Revision.NONE,
+                List.of(),
+                Map.of(shop.id(), ClusterSnapshot.of(shop, List.of(node), List.of(health), Optional.empty())));
     }
 }
