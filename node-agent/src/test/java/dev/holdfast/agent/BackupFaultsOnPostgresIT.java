@@ -133,6 +133,10 @@ class BackupFaultsOnPostgresIT {
             assertThat(after.timelineIds())
                     .as("the scratch instance archived nothing")
                     .isEqualTo(before.timelineIds());
+
+            Backup later = node.backUp(location, BackupType.FULL);
+            assertThat(failWithout(node, location, ownSegment))
+                    .contains("its own WAL segment", "Backup " + later.label() + " passed", "delete the backups");
             assertThat(node.agent.directory.resolve("pgdata.scratch")).doesNotExist();
         }
     }

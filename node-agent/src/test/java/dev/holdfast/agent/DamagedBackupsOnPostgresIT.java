@@ -350,6 +350,20 @@ class DamagedBackupsOnPostgresIT {
     }
 
     @Test
+    void namesRemedyForMissingBackupDirectory() throws Exception {
+        try (BackupNode node = start(false)) {
+            node.backUp(location, BackupType.FULL);
+            Path backups = repository().resolve("basebackup/orders/backups");
+            Path moved = Files.move(backups, repository().resolve("moved"));
+
+            assertThat(node.fail(location, backUp(BackupType.FULL))).contains("backups is missing", "put it back");
+
+            Files.move(moved, backups);
+            node.backUp(location, BackupType.FULL);
+        }
+    }
+
+    @Test
     void differentialBackupIsCleanOnceTheDamagedTableIsGone() throws Exception {
         try (BackupNode node = start(true)) {
             node.insert(1, 10_000);

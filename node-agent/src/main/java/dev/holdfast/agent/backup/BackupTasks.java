@@ -395,6 +395,10 @@ final class BackupTasks implements JobRunner {
                         "An earlier verification of this backup failed by LSN %s, after the target, and still counts."
                                 .formatted(unreached.get()));
             } else {
+                if (!problems.isEmpty()) {
+                    problems.add("Backup " + backup.label() + " passed its checks. Put the missing WAL back, or delete"
+                            + " the backups before the gap once there is one after it.");
+                }
                 problems.addAll(VerificationMarks.recordSuccess(repository, backup, startedAt));
             }
         }

@@ -313,7 +313,7 @@ public final class RecoveryPlanner {
 
     private UnrecoverableTargetException outsideWindow(RecoveryTarget target, String position) {
         return new UnrecoverableTargetException(
-                "The target " + target.describe() + " is " + position + ". " + describeWindows());
+                "The target (" + target.describe() + ") is " + position + ". " + describeWindows());
     }
 
     private String describeWindows() {

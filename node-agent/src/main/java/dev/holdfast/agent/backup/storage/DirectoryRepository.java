@@ -130,16 +130,19 @@ final class DirectoryRepository implements Repository {
     /** Returns false only for a repository that has no content at all. */
     private boolean exists() throws IOException, PostgresException {
         Path index = root.resolve("database.json");
-        if (!Files.notExists(index)) {
-            return true;
-        }
+        boolean hasIndex = !Files.notExists(index);
         for (Path directory : List.of(wal(), root.resolve("backups"))) {
-            if (!Files.notExists(directory) && !names(directory).isEmpty()) {
+            boolean isMissing = Files.notExists(directory);
+            if (hasIndex && isMissing) {
+                throw new PostgresException(directory + " is missing, although " + index
+                        + " exists; put it back, or declare another location");
+            }
+            if (!hasIndex && !isMissing && !names(directory).isEmpty()) {
                 throw new PostgresException(index + " is missing, although " + directory
                         + " is not empty; put the file back, or declare another location");
             }
         }
-        return false;
+        return hasIndex;
     }
 
     @Override
