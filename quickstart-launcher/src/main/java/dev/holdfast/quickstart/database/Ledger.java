@@ -28,7 +28,7 @@ public final class Ledger {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    /** Shorter interruptions are not reported. */
+    /** Shorter interruptions are reported only if they broke the connection. */
     private static final Duration MIN_REPORTED_OUTAGE = Duration.ofMillis(500);
 
     private static final int CONNECT_TIMEOUT_SECONDS = 60;
@@ -97,6 +97,7 @@ public final class Ledger {
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO public.sample_ledger (run, number) VALUES (?, ?)")) {
             insert.setObject(1, runId);
+            int first = next;
             while (true) {
                 int number = next++;
                 insert.setInt(2, number);
@@ -110,7 +111,7 @@ public final class Ledger {
                     insert.clearWarnings();
                 }
                 Duration gap = Duration.ofNanos(System.nanoTime() - lastWriteAt);
-                if (number > 0 && gap.compareTo(MIN_REPORTED_OUTAGE) > 0) {
+                if (number > 0 && (number == first || gap.compareTo(MIN_REPORTED_OUTAGE) > 0)) {
                     print("writes were unavailable for %d ms; %s".formatted(gap.toMillis(), verifyRows(connection)));
                 }
                 lastWriteAt = System.nanoTime();
