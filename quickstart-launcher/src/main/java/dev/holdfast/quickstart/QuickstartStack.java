@@ -379,10 +379,10 @@ final class QuickstartStack {
                  holdfast get failovers
             6. Drop a table, restore the database to the time before, and count the rows:
                  %3$s
-                 sql 'CREATE TABLE public.orders AS SELECT generate_series(1, 1000) AS id'
-                 before=$(sql 'SELECT now()') && sql 'DROP TABLE orders'
+                 sql 'CREATE TABLE public.restore_sample AS SELECT generate_series(1, 1000) AS id'
+                 before=$(sql 'SELECT now()') && sql 'DROP TABLE restore_sample'
                  holdfast restore db --time "$before" --confirm db --wait
-                 sql 'SELECT count(*) FROM orders'
+                 sql 'SELECT count(*) FROM restore_sample'
             7. Read the runbook of the sample DR plan, and check whether the plan would succeed:
                  holdfast runbook %4$s
                  holdfast drill %4$s --wait
