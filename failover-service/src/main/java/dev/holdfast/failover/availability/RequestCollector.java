@@ -15,7 +15,6 @@ import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
@@ -265,8 +264,8 @@ final class RequestCollector implements Reconciler<String> {
                 .withFrom(Optional.of(downSince));
         return journal.apply(recoveries).stream()
                 .filter(event -> cluster.nodes().stream()
-                        .anyMatch(node -> event.entry().node().equals(Optional.of(node.id()))
-                                && node.adminState() == AdminState.ENABLED))
+                        .anyMatch(node ->
+                                event.entry().node().equals(Optional.of(node.id())) && cluster.isMeantToServe(node)))
                 .map(JournalEvent::at)
                 .min(Comparator.naturalOrder());
     }

@@ -48,7 +48,7 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
                 .baseUnit("seconds")
                 .register(meters));
         this.passed = new Gauges(MultiGauge.builder("holdfast.drill.last.passed")
-                .description("1 if the last drill succeeded and was not shown to miss an objective, otherwise 0")
+                .description("1 if the last drill succeeded, missed no objective, and measured a time or was a dry run")
                 .register(meters));
         this.rto = new Gauges(MultiGauge.builder("holdfast.drill.last.rto")
                 .description("Recovery time that the last drill measured; NaN if its verdict is inconclusive")
@@ -131,7 +131,7 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
 
     private void export(List<DrillReport> reports) {
         export(ended, reports, report -> report.endedAt().orElseThrow().getEpochSecond());
-        export(passed, reports, report -> hasPassed(report) ? 1 : 0);
+        export(passed, reports, report -> hasPassed(report) && !lacksMeasurement(report) ? 1 : 0);
         export(rto, reports, report -> seconds(report.rto()));
         export(rpo, reports, report -> seconds(report.rpo()));
     }
@@ -152,6 +152,10 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
 
     private static boolean hasPassed(DrillReport report) {
         return report.state() == DrillReport.State.SUCCEEDED && !missedObjective(report);
+    }
+
+    private static boolean lacksMeasurement(DrillReport report) {
+        return report.mode() != DrillMode.DRY_RUN && report.rto().measured().isEmpty();
     }
 
     private static double seconds(DrillReport.Measurement measurement) {

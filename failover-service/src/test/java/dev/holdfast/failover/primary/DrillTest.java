@@ -15,9 +15,13 @@ import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrillMode;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.operation.OperationScheduler;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
@@ -238,7 +242,7 @@ class DrillTest extends DrPlanTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"HEALTHY, SUCCEEDED, MET", "UNHEALTHY, ABORTED, INCONCLUSIVE"})
+    @CsvSource({"HEALTHY, SUCCEEDED, MET", "UNHEALTHY, FAILED, INCONCLUSIVE"})
     void passesOnlyIfApplicationsRecoverByTheEndOfTheHold(HealthStatus atEnd, State state, Verdict rto) {
         OperationId id = drillUntilApproval(PROMOTE_AND_APPROVE);
         setShopHealth(HealthStatus.UNHEALTHY);
@@ -250,6 +254,22 @@ class DrillTest extends DrPlanTestBase {
 
         assertThat(report.state()).isEqualTo(state);
         assertThat(report.rto().verdict()).isEqualTo(rto);
+    }
+
+    @Test
+    void ignoresAnApplicationThatIsOutOfService() {
+        setShopHealth(HealthStatus.UNHEALTHY);
+        store.change(change -> {
+            ClusterId shop = new ClusterId("shop");
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(shop));
+            change.nodesOf(shop).forEach(node -> change.put(node.transitionTo(AdminState.MAINTENANCE)));
+            return shop;
+        });
+        OperationId id = drillUntilApproval(PROMOTE_AND_APPROVE);
+        traffic = traffic(1_000, 1_000);
+        confirm(id);
+
+        assertThat(report(id).state()).isEqualTo(State.SUCCEEDED);
     }
 
     private void setShopHealth(HealthStatus status) {
@@ -326,9 +346,10 @@ class DrillTest extends DrPlanTestBase {
         assertThat(report.rpo().measured()).hasValue(Duration.ofSeconds(archiveAge));
     }
 
-    @Test
-    void reportOutlivesOperationAndIsExported() {
-        DrillReport report = report(drill(declareSteps("- {id: pause, wait: 1h}"), DrillMode.DRY_RUN));
+    @ParameterizedTest
+    @CsvSource({"DRY_RUN, 1", "SCRATCH, 0"})
+    void reportOutlivesOperationAndIsExported(DrillMode mode, int passed) {
+        DrillReport report = report(drill(declareSteps("- {id: pause, wait: 1h}"), mode));
         clusters.advanceClock(Duration.ofDays(2));
         store.prune(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1));
         runtime()
@@ -340,7 +361,7 @@ class DrillTest extends DrPlanTestBase {
         assertThatThrownBy(() -> operation(report.id())).isInstanceOf(ProblemException.class);
         assertThat(store.<DrillReport>read(view -> DrillReports.require(view, report.id())))
                 .isEqualTo(report);
-        assertThat(meters.get("holdfast.drill.last.passed").gauge().value()).isEqualTo(1);
+        assertThat(meters.get("holdfast.drill.last.passed").gauge().value()).isEqualTo(passed);
         assertThat(meters.get("holdfast.drill.last.rto").gauge().value()).isNaN();
     }
 

@@ -263,10 +263,14 @@ public record ClusterState(
         }
 
         private boolean mayServe(Node node) {
+            return isMeantToServe(node) && !wasFoundUnhealthy(node.id());
+        }
+
+        /** Returns whether the node is enabled, and is neither blocked by a routing control nor an inactive spare. */
+        public boolean isMeantToServe(Node node) {
             return node.adminState() == AdminState.ENABLED
                     && !isBlockedByRoutingControl(node)
-                    && !isInactiveSpare(node)
-                    && !wasFoundUnhealthy(node.id());
+                    && !isInactiveSpare(node);
         }
 
         private boolean wasFoundUnhealthy(NodeId node) {

@@ -10,6 +10,8 @@ import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -158,33 +160,35 @@ public final class DrillPlanner {
             }
         }
         for (ClusterSnapshot cluster : affectedClusters(view, plan)) {
-            healthOfEnabledNodes(cluster)
+            cluster.nodes().stream()
+                    .filter(node -> node.adminState() == AdminState.ENABLED)
+                    .flatMap(node -> cluster.healthOf(node.id()).stream())
                     .filter(health -> health.status() != HealthStatus.HEALTHY)
                     .forEach(health -> incidents.add("node " + health.node() + " is " + health.status()));
         }
-        incidents.addAll(outages(view));
+        downClusters(view).forEach(id -> incidents.add("cluster " + id + " is down (repair its nodes, or drain them)"));
         return incidents;
     }
 
     /**
-     * Describes the clusters without a primary that are down because of failed checks. This covers all clusters,
+     * Returns the clusters without a primary that are down because of failed checks. This covers all clusters,
      * because a plan does not say which applications depend on its databases.
      */
-    static List<String> outages(StateView view) {
-        return view.clusters().stream()
-                .filter(cluster -> cluster.spec().failoverPolicy().isEmpty())
-                .map(view::clusterSnapshot)
-                .filter(ClusterSnapshot::unavailable)
-                .filter(cluster ->
-                        healthOfEnabledNodes(cluster).anyMatch(health -> health.status() == HealthStatus.UNHEALTHY))
-                .map(cluster -> "cluster " + cluster.cluster().id() + " is down (repair its nodes, or drain them)")
+    static List<ClusterId> downClusters(StateView view) {
+        // A snapshot takes several queries, and the caller may hold the revision lock.
+        List<NodeId> unhealthy = view.health().stream()
+                .filter(health -> health.decided().equals(Optional.of(HealthStatus.UNHEALTHY)))
+                .map(NodeHealth::node)
                 .toList();
-    }
-
-    private static Stream<NodeHealth> healthOfEnabledNodes(ClusterSnapshot cluster) {
-        return cluster.nodes().stream()
+        return view.nodes(unhealthy).stream()
                 .filter(node -> node.adminState() == AdminState.ENABLED)
-                .flatMap(node -> cluster.healthOf(node.id()).stream());
+                .map(Node::cluster)
+                .distinct()
+                .sorted()
+                .flatMap(id -> view.clusterSnapshot(id).stream())
+                .filter(cluster -> cluster.cluster().spec().failoverPolicy().isEmpty() && cluster.unavailable())
+                .map(cluster -> cluster.cluster().id())
+                .toList();
     }
 
     /** Returns the clusters that the plan names, or that have a node in a region whose traffic it changes. */

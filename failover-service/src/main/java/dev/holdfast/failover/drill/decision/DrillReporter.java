@@ -75,6 +75,9 @@ public final class DrillReporter {
         List<String> failed = ids(operation.steps(), step -> step.state() == StepState.FAILED);
         boolean aborted = !failed.isEmpty()
                 && List.of(DrillPlanner.PREFLIGHT, DrillPlanner.GUARD).containsAll(failed)
+                && operation.steps().stream()
+                        .allMatch(step ->
+                                RunStep.stored(step, GuardStep.UNRECOVERED).isEmpty())
                 && operation.steps().stream().allMatch(step -> step.state().isFinal());
         return switch (operation.state()) {
             case RUNNING, WAITING_FOR_OPERATOR, CANCELLING -> State.RUNNING;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -87,11 +88,12 @@ public record ErrorWindow(
         return totals;
     }
 
-    /** Describes a cluster whose error rate exceeds the limit, if there is one. */
-    Optional<String> violation(int maxErrorPercent) {
+    /** Describes a watched cluster whose error rate exceeds the limit, if there is one. */
+    Optional<String> violation(int maxErrorPercent, Predicate<ClusterId> watched) {
         return totals().entrySet().stream()
                 .filter(entry -> entry.getValue().responses() >= MIN_RESPONSES
                         && entry.getValue().errors() * 100 > entry.getValue().responses() * maxErrorPercent)
+                .filter(entry -> watched.test(entry.getKey()))
                 .findFirst()
                 .map(entry -> "%d of the last %d responses of cluster %s were errors, which exceeds the limit of %d%%."
                         .formatted(

@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
 /** Runs alongside the steps of a live drill and during its hold. Its failure aborts the drill. */
 final class GuardStep extends RunStep {
 
+    /** A cluster that was down at the end of the hold, which shows that the plan did not recover it. */
+    static final String UNRECOVERED = "unrecoveredCluster";
+
     private static final String SERVING = "servingClusters";
 
     private final ErrorWindow window;
@@ -47,7 +50,11 @@ final class GuardStep extends RunStep {
     @Override
     public Map<String, String> checkpoint() {
         if (stored(SERVING).isPresent()) {
-            return Map.of();
+            // An application may fail its checks while its database moves, so only the end of the hold counts.
+            List<ClusterId> down = hasHoldEnded() ? DrillPlanner.downClusters(snapshot.view()) : List.of();
+            return down.isEmpty()
+                    ? Map.of()
+                    : Map.of(UNRECOVERED, down.getFirst().value());
         }
         return Map.of(
                 SERVING,
@@ -74,19 +81,22 @@ final class GuardStep extends RunStep {
     @Override
     public Optional<StepResult> evaluate() {
         return skipIfStopping("Stopped watching the gateways.")
-                .or(() -> window.violation(settings.maxErrorPercent())
+                .or(() -> window.violation(settings.maxErrorPercent(), this::isMeantToServe)
                         .or(this::clusterWithoutNodes)
                         .or(this::missingReports)
+                        .or(() -> stored(UNRECOVERED).map("Cluster %s was down at the end of the hold."::formatted))
                         .flatMap(reason -> failed(reason)))
-                .or(() -> hasHoldEnded() ? evaluateRecovery() : Optional.empty());
+                .or(() -> hasHoldEnded()
+                        ? succeeded("The drill was not aborted. " + window.describe())
+                        : Optional.empty());
     }
 
-    /** An application may fail its checks while its database moves, but it must have recovered by now. */
-    private Optional<StepResult> evaluateRecovery() {
-        List<String> outages = DrillPlanner.outages(snapshot.view());
-        return outages.isEmpty()
-                ? succeeded("The drill was not aborted. " + window.describe())
-                : failed("At the end of the hold, " + outages.getFirst() + ".");
+    /** Every request fails for a cluster that is empty, drained or turned off, with or without a drill. */
+    private boolean isMeantToServe(ClusterId id) {
+        return snapshot.view()
+                .clusterSnapshot(id)
+                .filter(cluster -> cluster.nodes().stream().anyMatch(cluster::isMeantToServe))
+                .isPresent();
     }
 
     private Optional<String> missingReports() {

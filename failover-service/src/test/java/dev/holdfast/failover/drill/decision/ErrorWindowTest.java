@@ -30,21 +30,22 @@ class ErrorWindowTest {
 
     @Test
     void needsEnoughResponses() {
-        assertThat(sample(baseline, 1, 1_019, 519).violation(5)).isEmpty();
-        assertThat(sample(baseline, 1, 1_020, 520).violation(5)).isPresent();
+        assertThat(sample(baseline, 1, 1_019, 519).violation(5, _ -> true)).isEmpty();
+        assertThat(sample(baseline, 1, 1_020, 520).violation(5, _ -> true)).isPresent();
     }
 
     @Test
     void oldSuccessesDoNotHideNewErrors() {
         ErrorWindow busy = sample(baseline, 1, 100_000, 500);
 
-        assertThat(sample(busy, 30, 100_020, 520).violation(5)).isEmpty();
-        assertThat(sample(busy, 31, 100_020, 520).violation(5)).isPresent();
+        assertThat(sample(busy, 30, 100_020, 520).violation(5, _ -> true)).isEmpty();
+        assertThat(sample(busy, 31, 100_020, 520).violation(5, _ -> true)).isPresent();
     }
 
     @Test
     void countsFromZeroAfterGatewayRestart() {
-        assertThat(sample(baseline, 1, 40, 10).violation(5).orElseThrow()).startsWith("10 of the last 40");
+        assertThat(sample(baseline, 1, 40, 10).violation(5, _ -> true).orElseThrow())
+                .startsWith("10 of the last 40");
     }
 
     @Test
@@ -60,6 +61,6 @@ class ErrorWindowTest {
 
         ErrorWindow window = baseline.with(Instant.EPOCH.plusSeconds(1), Map.of("gateway", overloaded), true);
 
-        assertThat(window.violation(5)).get().asString().startsWith("30 of the last 100");
+        assertThat(window.violation(5, _ -> true)).get().asString().startsWith("30 of the last 100");
     }
 }
