@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -82,10 +84,10 @@ class CommandLineIT {
                     .contains("routes[0].filters[0]", "must be a whole number");
             assertThat(holdfast.run("diff -f -", manifests, 0).out()).isEmpty();
             await().atMost(TIMEOUT).untilAsserted(() -> {
-                assertThat(curl("printer", "/")).contains("Location: /app/");
-                assertThat(curl("social", "/streaming")).contains("node-2", "Strict-Transport-Security");
-                assertThat(curl("api", "/orders")).contains("node-1");
-                assertThat(curl("api", "/orders?preview=true")).contains("node-2", "private, no-cache");
+                assertThat(get("printer", "/")).contains("Location: /app/");
+                assertThat(get("social", "/streaming")).contains("node-2", "Strict-Transport-Security");
+                assertThat(get("api", "/orders")).contains("node-1");
+                assertThat(get("api", "/orders?preview=true")).contains("node-2", "private, no-cache");
             });
         } finally {
             deleteCreated(created);
@@ -155,10 +157,16 @@ class CommandLineIT {
                 .containsExactly("cluster/news pruned");
     }
 
-    private String curl(String subdomain, String target) throws Exception {
-        return new Shell(Map.of())
-                .run("curl -si --noproxy '*' -H 'Host: %s.example.com' -H 'X-Channel: beta' '%s%s'"
-                        .formatted(subdomain, quickstart.gateway(), target));
+    /** Returns the response with its headers. The JDK's HTTP client cannot set {@code Host}. */
+    private String get(String subdomain, String target) throws IOException {
+        URI gateway = URI.create(quickstart.gateway());
+        String request = "GET " + target + " HTTP/1.1\r\nHost: " + subdomain + ".example.com\r\n"
+                + "X-Channel: beta\r\nConnection: close\r\n\r\n";
+        try (Socket socket = new Socket(InetAddress.ofLiteral(gateway.getHost()), gateway.getPort())) {
+            socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private void deleteCreated(String applyOutput) throws Exception {
@@ -210,7 +218,7 @@ class CommandLineIT {
                     .contains("retired-1", "retired.example.com/", "force");
             assertThat(holdfast.run("delete cluster db --dry-run", "", 3).err())
                     .contains("confirm", "ends failover", "db-1, db-2, db-3");
-            assertThat(curl("retired", "/")).contains("node-1");
+            assertThat(get("retired", "/")).contains("node-1");
 
             control.put("/api/v1/alert-rules/CLUSTER_DOWN", "{\"pendingPeriod\": \"0s\"}");
             assertThat(holdfast.run("apply -f - --force --reason retired", withRoute, 0)
@@ -218,7 +226,7 @@ class CommandLineIT {
                     .contains("removed nodes: retired-1");
 
             await().atMost(TIMEOUT).untilAsserted(() -> {
-                assertThat(curl("retired", "/")).startsWith("HTTP/1.1 503");
+                assertThat(get("retired", "/")).startsWith("HTTP/1.1 503");
                 assertThat(control.get("/api/v1/gateway/traffic")
                                 .at("/unforwarded/retired")
                                 .asLong(0))
