@@ -19595,7 +19595,6 @@ components:
             - "GATEWAY_STATS"
             - "NODE_CONTROL"
             - "HOST_CONTROL"
-          uniqueItems: true
           description: "Scopes that apply to everything."
         grants:
           type: "array"

@@ -92,7 +92,15 @@ public final class OpenApiDocument {
                 (pointer, component) -> merged.withObject(pointer).setAll((ObjectNode) component.deepCopy()));
         // Only the whole document shows which schemas a request uses.
         RequestSchemas.allowNullCollections(merged);
+        describeEnumSetsAsLists(merged.at("/components/schemas"));
         return merged;
+    }
+
+    /** For a set of inline enum values, openapi-generator 7.27.0 writes a native Java client that does not compile. */
+    private static void describeEnumSetsAsLists(JsonNode schemas) {
+        schemas.findParents("uniqueItems").stream()
+                .filter(array -> array.path("items").has("enum"))
+                .forEach(array -> array.asObject().remove("uniqueItems"));
     }
 
     private static void collectReferences(
