@@ -10,7 +10,7 @@ import dev.holdfast.endtoend.FakeControlPort.RecordedRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,9 @@ class ConsoleActionsIT {
 
     private static final String SWITCHOVER = "/clusters/orders/switchover";
 
+    @AutoClose
     private final FakeControlPort control = new FakeControlPort();
+
     private final ConsoleTab tab;
     private final Page page;
 
@@ -34,11 +36,6 @@ class ConsoleActionsIT {
     @BeforeEach
     void signIn() {
         tab.signIn(control.address(), FakeControlPort.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        control.close();
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,9 @@ class ConsolePagesIT {
             Map.entry("journal", "Declared <b>eu</b>"),
             Map.entry("missing", "Page not found"));
 
+    @AutoClose
     private final FakeControlPort control = new FakeControlPort();
+
     private final ConsoleTab tab;
     private final Page page;
 
@@ -58,11 +60,6 @@ class ConsolePagesIT {
     @BeforeEach
     void signIn() {
         tab.signIn(control.address(), FakeControlPort.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        control.close();
     }
 
     @Test
