@@ -127,9 +127,10 @@ class QuickstartConsoleIT {
         try {
             Locator row = tab.row("Node down").filter(new Locator.FilterOptions().setHasText("node-1"));
             awaitText(row, "Runbook");
-            Page runbook = page.waitForPopup(() -> row.getByText("Runbook").click());
-            assertThat(runbook.locator("body")).containsText("unhealthy");
-            runbook.close();
+            row.getByText("Runbook").click();
+            assertThat(tab.main()).containsText("Diagnosis");
+            assertThat(tab.main()).containsText("unhealthy");
+            page.goBack();
             String alert = "alert "
                     + control.get("/api/v1/alerts?rule=NODE_DOWN")
                             .at("/items/0/id")
