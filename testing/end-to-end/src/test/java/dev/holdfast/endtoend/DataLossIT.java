@@ -71,8 +71,10 @@ class DataLossIT {
         assertThat(report.path("dataLoss").path(0).path("transactions").asLong())
                 .isPositive();
 
-        execute("ALTER DATABASE postgres RESET synchronous_commit");
-        await().until(() -> journal("DRIFT_DETECTED").contains("still use that value"));
+        try (Connection _ = installation.connect()) {
+            execute("ALTER DATABASE postgres RESET synchronous_commit");
+            await().until(() -> journal("DRIFT_DETECTED").contains("still use that value"));
+        }
         execute("""
                 SELECT pg_terminate_backend(pid) FROM pg_stat_activity
                 WHERE backend_type = 'client backend' AND pid <> pg_backend_pid() AND application_name <> 'holdfast-agent'""");
