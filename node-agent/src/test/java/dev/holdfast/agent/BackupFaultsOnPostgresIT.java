@@ -19,8 +19,8 @@ import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.policy.ConsistencyCheck;
-import dev.holdfast.testing.BackupTools;
 import dev.holdfast.testing.FreePort;
+import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ class BackupFaultsOnPostgresIT {
     @Tag("system")
     @Test
     void verificationNamesFaultsInPgBackRestRepository() throws Exception {
-        verificationNamesFaults(BackupTools.pgbackrest().toString());
+        verificationNamesFaults(OptionalTools.pgbackrest().toString());
     }
 
     private void verificationNamesFaults(String pgbackrest) throws Exception {
@@ -189,7 +189,7 @@ class BackupFaultsOnPostgresIT {
     @Tag("system")
     @Test
     void retentionKeepsVerifiedPgBackRestBackupAndSnapshot() throws Exception {
-        retentionKeepsVerifiedBackupAndSnapshot(BackupTools.pgbackrest().toString());
+        retentionKeepsVerifiedBackupAndSnapshot(OptionalTools.pgbackrest().toString());
     }
 
     private void retentionKeepsVerifiedBackupAndSnapshot(String pgbackrest) throws Exception {
@@ -253,7 +253,7 @@ class BackupFaultsOnPostgresIT {
         TestPostgresBinaries.requireRoot();
         BackupLocation location = location();
         command("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", repository().toString());
-        try (BackupNode node = start(withPgBackRest ? BackupTools.pgbackrest().toString() : "", location)) {
+        try (BackupNode node = start(withPgBackRest ? OptionalTools.pgbackrest().toString() : "", location)) {
             Backup backup = node.backUp(location, BackupType.FULL);
             Path filler = repository().resolve("filler");
             Files.write(
@@ -281,7 +281,7 @@ class BackupFaultsOnPostgresIT {
     void wrongKeyOrUnreachableRepositoryKeepsPreviousSettings() throws Exception {
         String path = Files.createDirectories(repository()).toString();
         BackupLocation location = BackupNode.location(Map.of("directory", path, "encryptionKey", "the-right-key-123"));
-        try (BackupNode node = start(BackupTools.pgbackrest().toString(), location)) {
+        try (BackupNode node = start(OptionalTools.pgbackrest().toString(), location)) {
             node.backUp(location, BackupType.FULL);
             for (BackupLocation wrong : List.of(
                     BackupNode.location(Map.of("directory", path, "encryptionKey", "the-wrong-key-123")),

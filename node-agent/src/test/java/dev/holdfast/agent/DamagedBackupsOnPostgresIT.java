@@ -20,7 +20,7 @@ import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.model.policy.ConsistencyCheck;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class DamagedBackupsOnPostgresIT {
     }
 
     private BackupNode start(boolean withPgBackRest) throws Exception {
-        String pgbackrest = withPgBackRest ? BackupTools.pgbackrest().toString() : "";
+        String pgbackrest = withPgBackRest ? OptionalTools.pgbackrest().toString() : "";
         return new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), pgbackrest).create(location);
     }
 

@@ -7,7 +7,7 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.testing.AzuriteServer;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import dev.holdfast.testing.S3Server;
 import dev.holdfast.testing.StsServer;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class ObjectStoresOnPostgresIT {
     void backsUpToAzureWithKeyAndRestoresWithSignature() throws Exception {
         try (AzuriteServer azure = AzuriteServer.start(directory.resolve("azure"))) {
             backUpAndRestore(
-                    BackupTools.pgbackrest(),
+                    OptionalTools.pgbackrest(),
                     Map.of("azure", azure.declaration("accountKey", AzuriteServer.ACCOUNT_KEY)),
                     Map.of("azure", azure.declaration("sasToken", AzuriteServer.sasToken())));
         }
@@ -43,7 +43,7 @@ class ObjectStoresOnPostgresIT {
                 S3Server s3 = S3Server.start(directory.resolve("s3"))) {
             Path wrapper = Files.writeString(
                     directory.resolve("pgbackrest"),
-                    "#!/bin/sh\n%s exec '%s' \"$@\"\n".formatted(sts.environment(), BackupTools.pgbackrest()));
+                    "#!/bin/sh\n%s exec '%s' \"$@\"\n".formatted(sts.environment(), OptionalTools.pgbackrest()));
             Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
             Path token = Files.writeString(directory.resolve("token"), "the-token");
             Map<String, Object> bucket = new HashMap<>(s3.declaration("/test"));

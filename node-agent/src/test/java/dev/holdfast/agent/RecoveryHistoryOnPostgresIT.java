@@ -21,7 +21,7 @@ import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -408,8 +408,8 @@ class RecoveryHistoryOnPostgresIT {
                 : new BackupNode(
                         name,
                         directory,
-                        BackupTools.postgresBinDir(version),
-                        BackupTools.pgbackrest().toString());
+                        OptionalTools.postgresBinDir(version),
+                        OptionalTools.pgbackrest().toString());
     }
 
     private BackupLocation location() throws IOException {

@@ -15,7 +15,7 @@ import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class RepositoriesOnPostgresIT {
     }
 
     private BackupNode node(String name) throws IOException {
-        return node(name, BackupTools.pgbackrest());
+        return node(name, OptionalTools.pgbackrest());
     }
 
     private BackupNode node(String name, Path pgbackrest) throws IOException {
@@ -234,7 +234,7 @@ class RepositoriesOnPostgresIT {
                 #!/bin/sh
                 case "$*" in *repo-ls*--recurse*) echo >>'%s'; while [ -e '%s' ]; do sleep 0.2; done ;; esac
                 exec '%s' "$@"
-                """.formatted(calls, gate, BackupTools.pgbackrest()));
+                """.formatted(calls, gate, OptionalTools.pgbackrest()));
         Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         BackupLocation location = location(Map.of("repository", repository("first")));
         try (BackupNode node = node("db-1", wrapper).create(location)) {

@@ -11,7 +11,7 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import dev.holdfast.testing.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,9 @@ class RestoreOnPostgresIT {
     @ValueSource(ints = {15, 18})
     void restoresFromDirectoryToTimeAcrossFailover(int version) throws Exception {
         restoreAcrossFailover(
-                BackupTools.postgresBinDir(version), BackupTools.pgbackrest().toString(), inDirectory());
+                OptionalTools.postgresBinDir(version),
+                OptionalTools.pgbackrest().toString(),
+                inDirectory());
     }
 
     @Tag("system")
@@ -54,8 +56,8 @@ class RestoreOnPostgresIT {
     void restoresFromEncryptedS3ToTimeAcrossFailover(int version) throws Exception {
         try (S3Server s3 = S3Server.start(directory.resolve("s3"))) {
             restoreAcrossFailover(
-                    BackupTools.postgresBinDir(version),
-                    BackupTools.pgbackrest().toString(),
+                    OptionalTools.postgresBinDir(version),
+                    OptionalTools.pgbackrest().toString(),
                     BackupNode.location(Map.of("s3", s3.declaration("/test"), "encryptionKey", "it's-a-$long-key#1")));
         }
     }
@@ -110,7 +112,7 @@ class RestoreOnPostgresIT {
     @Tag("system")
     @Test
     void restoresInPlaceWithPgBackRest() throws Exception {
-        restoreInPlace(BackupTools.pgbackrest().toString());
+        restoreInPlace(OptionalTools.pgbackrest().toString());
     }
 
     private void restoreInPlace(String pgbackrest) throws Exception {

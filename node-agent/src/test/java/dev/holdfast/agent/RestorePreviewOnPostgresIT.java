@@ -12,7 +12,7 @@ import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -47,9 +47,9 @@ class RestorePreviewOnPostgresIT {
     @ParameterizedTest
     @CsvSource({"15, true", "18, true", "18, false"})
     void installsExactlyWhatWasInspected(int version, boolean withPgBackRest) throws Exception {
-        Path binDir = BackupTools.postgresBinDir(version);
+        Path binDir = OptionalTools.postgresBinDir(version);
         BackupLocation location = location();
-        String pgbackrest = withPgBackRest ? BackupTools.pgbackrest().toString() : "";
+        String pgbackrest = withPgBackRest ? OptionalTools.pgbackrest().toString() : "";
         try (BackupNode node = new BackupNode("db-1", directory, binDir, pgbackrest).create(location)) {
             node.backUp(location, BackupType.FULL);
             Instant recoverable =

@@ -7,7 +7,7 @@ import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.endtoend.CompactInstallation;
 import dev.holdfast.endtoend.RunningQuickstart;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -66,7 +66,7 @@ final class RecoveryHistoryBenchmark extends Benchmark {
     }
 
     private static Path onPath(String program) {
-        return BackupTools.onPath(program)
+        return OptionalTools.onPath(program)
                 .findFirst()
                 .orElse(Path.of("/usr/bin", program))
                 .toAbsolutePath();

@@ -15,8 +15,8 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.tls.ClientBundles;
-import dev.holdfast.testing.BackupTools;
 import dev.holdfast.testing.FreePort;
+import dev.holdfast.testing.OptionalTools;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
@@ -204,8 +204,8 @@ class ProtocolProbesIT {
 
     @Test
     void checksRedisPingAndRole() throws IOException {
-        Path program = BackupTools.require(
-                BackupTools.onPath("redis-server").findFirst(), "Redis; run apt-get install redis-server");
+        Path program = OptionalTools.require(
+                OptionalTools.onPath("redis-server").findFirst(), "Redis; run apt-get install redis-server");
         int port = FreePort.find();
         Process redis = new ProcessBuilder(program.toString(), "-")
                 .redirectErrorStream(true)

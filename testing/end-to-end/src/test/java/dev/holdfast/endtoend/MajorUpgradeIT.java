@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import dev.holdfast.testing.PgBouncer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,9 +61,9 @@ class MajorUpgradeIT {
         try (BlueGreen clusters = new BlueGreen(directory);
                 UpgradeLedger ledger = new UpgradeLedger()) {
             clusters.start(
-                    BackupTools.postgresBinDir(version),
-                    BackupTools.postgresBinDir(18),
-                    Optional.of(BackupTools.pgbackrest()));
+                    OptionalTools.postgresBinDir(version),
+                    OptionalTools.postgresBinDir(18),
+                    Optional.of(OptionalTools.pgbackrest()));
             try (PgBouncer bouncer = clusters.startPooler()) {
                 load(clusters, bouncer, jobQueue);
                 namesEachObstacleAndChangesNothing(clusters);
@@ -103,8 +103,8 @@ class MajorUpgradeIT {
 
     /** The schema of a real application, with partitions and functions. */
     private static String jobQueueSchema() throws IOException {
-        Path program = BackupTools.require(
-                BackupTools.onPath("pg-boss").findFirst(), "pg-boss; run npm install --global pg-boss@12.40.0");
+        Path program = OptionalTools.require(
+                OptionalTools.onPath("pg-boss").findFirst(), "pg-boss; run npm install --global pg-boss@12.40.0");
         return SystemCommand.run(program.toString(), "plans", "create");
     }
 

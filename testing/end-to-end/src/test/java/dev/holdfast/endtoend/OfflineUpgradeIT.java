@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.quickstart.database.DatabaseNodes;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -30,8 +30,8 @@ class OfflineUpgradeIT {
 
     @Test
     void upgradesAndKeepsTheOldData(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        Path oldBin = BackupTools.postgresBinDir(15);
-        Path newBin = BackupTools.postgresBinDir(18);
+        Path oldBin = OptionalTools.postgresBinDir(15);
+        Path newBin = OptionalTools.postgresBinDir(18);
         try (CompactInstallation installation = new CompactInstallation(directory.resolve("installation"))) {
             installation.start(oldBin, Path.of("pgbackrest"), Map.of());
             installation.database().awaitHealthy(TIMEOUT);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.quickstart.database.DatabaseNodes;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import dev.holdfast.testing.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,22 +45,22 @@ class RecoveryIT {
 
     @Test
     void postgres15WithDirectory() throws Exception {
-        recoverFromDirectory(BackupTools.postgresBinDir(15));
+        recoverFromDirectory(OptionalTools.postgresBinDir(15));
     }
 
     @Test
     void postgres18WithDirectory() throws Exception {
-        recoverFromDirectory(BackupTools.postgresBinDir(18));
+        recoverFromDirectory(OptionalTools.postgresBinDir(18));
     }
 
     @Test
     void postgres15WithS3() throws Exception {
-        recoverFromS3(BackupTools.postgresBinDir(15));
+        recoverFromS3(OptionalTools.postgresBinDir(15));
     }
 
     @Test
     void postgres18WithS3() throws Exception {
-        recoverFromS3(BackupTools.postgresBinDir(18));
+        recoverFromS3(OptionalTools.postgresBinDir(18));
     }
 
     /** Each listing of the second repository takes longer than failover-service waits for an agent. */
@@ -69,12 +69,12 @@ class RecoveryIT {
         Path first = Files.createDirectory(directory.resolve("first"));
         Path second = Files.createDirectory(directory.resolve("second"));
         Path lost = directory.resolve("first.lost");
-        Path pgbackrest =
-                Files.writeString(directory.resolve("slow-pgbackrest"), """
+        Path pgbackrest = Files.writeString(
+                directory.resolve("slow-pgbackrest"), """
                 #!/bin/sh
                 case "$PGBACKREST_REPO1_PATH $*" in */second*repo-ls*--recurse*) [ ! -e '%s' ] || sleep 35 ;; esac
                 exec '%s' "$@"
-                """.formatted(lost, BackupTools.pgbackrest()));
+                """.formatted(lost, OptionalTools.pgbackrest()));
         Files.setPosixFilePermissions(pgbackrest, PosixFilePermissions.fromString("rwxr-xr-x"));
         Map<String, Object> backup = Map.of(
                 "repository", Map.of("directory", first.toString()),
@@ -82,7 +82,7 @@ class RecoveryIT {
                 "schedule", Map.of());
         try (CompactInstallation installation = new CompactInstallation(directory.resolve("installation"))) {
             try {
-                installation.start(BackupTools.postgresBinDir(18), pgbackrest, Map.of("backup", backup));
+                installation.start(OptionalTools.postgresBinDir(18), pgbackrest, Map.of("backup", backup));
                 eventually("both repositories have a backup")
                         .atMost(TIMEOUT.multipliedBy(3))
                         .until(() -> installation
@@ -126,7 +126,7 @@ class RecoveryIT {
     }
 
     private void recover(Path binDir, Map<String, Object> repository) throws Exception {
-        Path pgbackrest = BackupTools.pgbackrest();
+        Path pgbackrest = OptionalTools.pgbackrest();
         // An empty schedule keeps a nightly backup from overlapping the test.
         Map<String, Object> backup = Map.of("repository", repository, "schedule", Map.of());
         Instant target;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.quickstart.service.Services;
-import dev.holdfast.testing.BackupTools;
+import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -49,7 +49,7 @@ class UpgradeFaultsIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         clusters = new BlueGreen(directory);
-        clusters.start(BackupTools.postgresBinDir(15), BackupTools.postgresBinDir(18), Optional.empty());
+        clusters.start(OptionalTools.postgresBinDir(15), OptionalTools.postgresBinDir(18), Optional.empty());
         clusters.asApplication(
                 "shop",
                 UpgradeLedger.TABLE

@@ -33,9 +33,9 @@ public final class Alertmanager implements AutoCloseable {
 
     /** Returns the program from the {@code PATH}. Skips the test if it is missing, or fails it if {@code CI} is set. */
     public static Path program() {
-        return BackupTools.require(
+        return OptionalTools.require(
                 Stream.of("prometheus-alertmanager", "alertmanager")
-                        .flatMap(BackupTools::onPath)
+                        .flatMap(OptionalTools::onPath)
                         .findFirst(),
                 "Alertmanager; run apt-get install prometheus-alertmanager");
     }

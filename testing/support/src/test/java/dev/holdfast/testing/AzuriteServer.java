@@ -31,8 +31,8 @@ public final class AzuriteServer implements AutoCloseable {
 
     /** Starts the server with its files in the directory, and waits until the container exists. */
     public static AzuriteServer start(Path directory) throws IOException, InterruptedException {
-        Path azurite = BackupTools.require(
-                BackupTools.onPath("azurite-blob").findFirst(), "Azurite; run npm install -g azurite");
+        Path azurite = OptionalTools.require(
+                OptionalTools.onPath("azurite-blob").findFirst(), "Azurite; run npm install -g azurite");
         String certificate = S3Server.createCertificate(directory, "localhost");
         int port = FreePort.find();
         ProcessBuilder builder = new ProcessBuilder(

@@ -32,7 +32,7 @@ public final class EtcdServer implements AutoCloseable {
 
     /** Returns the program from the {@code PATH}. Skips the test if it is missing, or fails it if {@code CI} is set. */
     public static Path program() {
-        return BackupTools.require(BackupTools.onPath("etcd").findFirst(), "etcd; run apt-get install etcd-server");
+        return OptionalTools.require(OptionalTools.onPath("etcd").findFirst(), "etcd; run apt-get install etcd-server");
     }
 
     public URI url() {

@@ -84,10 +84,10 @@ public final class PgBouncer implements AutoCloseable {
 
     /** Returns the program. Skips the test if it or a client is missing, or fails it if {@code CI} is set. */
     public static Path program() {
-        return BackupTools.require(
-                Stream.concat(BackupTools.onPath("pgbouncer"), Stream.of(Path.of("/usr/sbin/pgbouncer")))
+        return OptionalTools.require(
+                Stream.concat(OptionalTools.onPath("pgbouncer"), Stream.of(Path.of("/usr/sbin/pgbouncer")))
                         .filter(Files::isExecutable)
-                        .filter(_ -> BackupTools.onPath("pgbench").findAny().isPresent())
+                        .filter(_ -> OptionalTools.onPath("pgbench").findAny().isPresent())
                         .findFirst(),
                 "PgBouncer and pgbench; run apt-get install pgbouncer postgresql");
     }

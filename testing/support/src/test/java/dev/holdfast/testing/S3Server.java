@@ -28,7 +28,7 @@ public final class S3Server implements AutoCloseable {
 
     /** Starts the server with its files in the directory, and waits until the bucket exists. */
     public static S3Server start(Path directory) throws IOException, InterruptedException {
-        String weed = BackupTools.seaweedFs().toString();
+        String weed = OptionalTools.seaweedFs().toString();
         String certificate = createCertificate(directory, "localhost");
         Files.writeString(directory.resolve("s3.json"), """
                 {"identities": [{"name": "test", "actions": ["Admin", "Read", "List", "Write"],

@@ -38,7 +38,7 @@ public final class StsServer implements AutoCloseable {
     private final HttpsServer server;
 
     public StsServer(Path directory) throws IOException, InterruptedException {
-        Path resolver = BackupTools.require(
+        Path resolver = OptionalTools.require(
                 Optional.of(Path.of("/usr/lib/x86_64-linux-gnu/libnss_wrapper.so"))
                         .filter(Files::exists),
                 "nss_wrapper; run apt-get install libnss-wrapper");

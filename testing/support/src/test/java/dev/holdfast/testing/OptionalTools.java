@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** Finds the optional programs that backup tests need. A missing one skips the test, or fails it if {@code CI} is set. */
-public final class BackupTools {
+/** Finds the optional programs that tests need. A missing one skips the test, or fails it if {@code CI} is set. */
+public final class OptionalTools {
 
-    private BackupTools() {}
+    private OptionalTools() {}
 
     /** Returns pgBackRest from the {@code PATH}. */
     public static Path pgbackrest() {
