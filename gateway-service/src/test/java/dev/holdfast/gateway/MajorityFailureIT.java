@@ -36,6 +36,11 @@ class MajorityFailureIT {
     }
 
     @Test
+    void failsRequestsThatExceedTheRetryBudgetInPanicMode() {
+        assertThat(statusesWith(withoutEjectionLimit(Balancing.DEFAULT))).containsOnly(200, 502);
+    }
+
+    @Test
     void servesAllRequestsWithinTheRetryBudget() {
         assertThat(statusesWith(TestSettings.withEjection(Ejection.DEFAULT))).containsOnly(200);
     }
@@ -43,11 +48,13 @@ class MajorityFailureIT {
     @Test
     void servesAllRequestsWithoutPanicModeAndEjectionLimit() {
         Balancing balancing = HoldfastJson.yamlMapper().readValue("panicThreshold: 0", Balancing.class);
-        Ejection ejection = HoldfastJson.yamlMapper().readValue("maxEjectionPercent: 100", Ejection.class);
-        HttpClusterSpec settings =
-                TestSettings.with(balancing).with().ejection(ejection).build();
 
-        assertThat(statusesWith(settings)).containsOnly(200);
+        assertThat(statusesWith(withoutEjectionLimit(balancing))).containsOnly(200);
+    }
+
+    private static HttpClusterSpec withoutEjectionLimit(Balancing balancing) {
+        Ejection ejection = HoldfastJson.yamlMapper().readValue("maxEjectionPercent: 100", Ejection.class);
+        return TestSettings.with(balancing).with().ejection(ejection).build();
     }
 
     private List<Integer> statusesWith(HttpClusterSpec settings) {
