@@ -169,6 +169,7 @@ class DriftOnPostgresIT {
         Files.writeString(file, valid);
 
         standby.sql("""
+                SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots;
                 SELECT count(pg_create_physical_replication_slot('other_' || number))
                 FROM generate_series(1, current_setting('max_replication_slots')::int) AS number""");
         awaitMisconfigured("no free replication slot");

@@ -26,7 +26,8 @@ public final class PostgresCommandHandler implements CommandHandler {
     }
 
     @Override
-    public boolean isSatisfied(AgentCommand command, AgentRecord record) throws PostgresException {
+    public boolean isSatisfied(AgentCommand command, AgentRecord record)
+            throws PostgresException, InterruptedException {
         long epoch = command.fencingToken().epoch();
         return switch (command.action()) {
             case CommandAction.Create _, CommandAction.Promote _ ->

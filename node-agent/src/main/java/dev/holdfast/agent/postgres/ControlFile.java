@@ -21,6 +21,8 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
 
     private static final int CHECKPOINT_OFFSET = 32;
 
+    private static final int REDO_OFFSET = 40;
+
     private static final int TIMELINE_OFFSET = 48;
 
     private static final int NEXT_XID_OFFSET = 64;
@@ -58,6 +60,29 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
         try {
             return parse(Files.readAllBytes(file));
         } catch (IOException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * The checkpoint from which a server without a backup label recovers.
+     *
+     * @param redo the LSN from which WAL is replayed
+     * @param nextTransactionId the 64-bit ID of the first transaction that began after the checkpoint
+     */
+    public record Checkpoint(Lsn redo, long nextTransactionId) {}
+
+    /**
+     * Reads the last checkpoint or restartpoint from the control file of the data directory.
+     *
+     * @throws PostgresException if the file is missing, unreadable or truncated
+     */
+    public static Checkpoint readCheckpoint(Path dataDirectory) throws PostgresException {
+        Path file = dataDirectory.resolve("global").resolve("pg_control");
+        try {
+            ByteBuffer fields = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.nativeOrder());
+            return new Checkpoint(new Lsn(fields.getLong(REDO_OFFSET)), fields.getLong(NEXT_XID_OFFSET));
+        } catch (IOException | IndexOutOfBoundsException e) {
             throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }

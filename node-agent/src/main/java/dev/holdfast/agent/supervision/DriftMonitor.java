@@ -58,6 +58,7 @@ public final class DriftMonitor {
         audited = Optional.of(inputs);
         audit("postgresql.auto.conf", this::removeOverrides, failures);
         audit("the prerequisites of failover", engine::auditServer, failures);
+        audit("the prepared transactions", () -> reloadPreparedTransactions(record), failures);
         if (record.servesAsPrimary()) {
             audit("durability", () -> engine.auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE)), failures);
         }
@@ -73,6 +74,19 @@ public final class DriftMonitor {
     private void removeOverrides() throws PostgresException {
         if (engine.hasSettingOverrides() && supervisor.status().observation().isPresent()) {
             executor.runIfIdle("remove overrides of managed settings", _ -> engine.removeSettingOverrides());
+        }
+    }
+
+    /** A standby that a failover has detached or prepared is not restarted. */
+    private void reloadPreparedTransactions(AgentRecord record) throws PostgresException {
+        if (engine.auditTwoPhaseState() && record.upstreamAddress().isPresent() && !record.countsAsPrepared()) {
+            audited = Optional.empty();
+            executor.runIfIdle("restart the standby to load its prepared transactions", current -> {
+                if (current.equals(record) && engine.auditTwoPhaseState()) {
+                    engine.shutDown();
+                    engine.resumeStandby(current.upstreamAddress());
+                }
+            });
         }
     }
 

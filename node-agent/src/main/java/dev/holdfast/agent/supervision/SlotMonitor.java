@@ -2,12 +2,14 @@ package dev.holdfast.agent.supervision;
 
 import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.command.RoleAssignment;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.postgres.replication.SlotAudit;
+import dev.holdfast.agent.postgres.replication.StandbySlots;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.util.Optional;
 
@@ -18,12 +20,14 @@ public final class SlotMonitor {
     private final CommandExecutor executor;
     private final PostgresSupervisor supervisor;
     private final SlotAudit audit;
+    private final StandbySlots standbySlots;
 
     public SlotMonitor(PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor) {
         this.local = engine.localServer();
         this.executor = executor;
         this.supervisor = supervisor;
         this.audit = new SlotAudit(local);
+        this.standbySlots = new StandbySlots(local);
     }
 
     /** Runs one check on the supervisor's last observation. While the server does not respond, the findings stand. */
@@ -41,6 +45,13 @@ public final class SlotMonitor {
                     executor.runIfIdle("update " + ManagedSettings.STANDBY_SLOTS, this::updateStandbySlots);
                 }
             });
+            local.problems().run("release the xmin of unused slots", () -> standbySlots.releaseXmin(observed.get()));
+            record.assignment()
+                    .flatMap(RoleAssignment::upstream)
+                    .ifPresent(upstream -> local.problems()
+                            .run(
+                                    "retain WAL for the other nodes",
+                                    () -> standbySlots.copyIfDue(observed.get(), upstream.node(), upstream.address())));
         }
     }
 

@@ -10,8 +10,11 @@ import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.postgres.process.UnusableDataMarker;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.SlotName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,17 +112,32 @@ public final class DataDirectoryCopier {
             copyLinkedWal();
             DataDirectory staging = new DataDirectory(target, target);
             staging.configureAsCopy(settings.configurationDirectory(), settings.effectiveRestoreCommand());
-            checkpoint(source);
+            SourceWal sourceWal = checkpoint(source);
             runRewind(staging, upstream);
+            completeWal(staging, sourceWal);
             return Optional.empty();
         } catch (PostgresException e) {
             return Optional.of("the rewind failed: " + e.getMessage());
         }
     }
 
+    /** The WAL that the source has written before a rewind. The node's slot retains all later WAL. */
+    record SourceWal(TimelineHistory history, Lsn end, long segmentSize) {}
+
     /** Must precede a rewind: before version 16, pg_rewind takes the source's timeline from its last checkpoint. */
-    void checkpoint(PostgresClient source) throws PostgresException {
+    SourceWal checkpoint(PostgresClient source) throws PostgresException {
         source.execute(timeouts.start(), "CHECKPOINT");
+        ServerObservation observed = source.observe(timeouts.call());
+        return new SourceWal(
+                source.queryTimelineHistory(timeouts.call(), observed.timeline()),
+                observed.flushed().orElseThrow(),
+                observed.segmentSize());
+    }
+
+    /** Must follow a rewind: pg_rewind succeeds even if the source has removed WAL that the target must replay. */
+    void completeWal(DataDirectory target, SourceWal source) throws PostgresException, InterruptedException {
+        new WalFetcher(settings, binaries)
+                .completeWal(target.path(), source.history(), source.end(), source.segmentSize());
     }
 
     /** Runs {@code pg_rewind} on a stopped directory, which has no {@code standby.signal} afterward. */

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,9 @@ public final class DataDirectorySwap {
 
     private static final String RETAINED_INFIX = ".replaced-";
     private static final String DELETED_SUFFIX = ".deleted";
+
+    /** Marks a retained directory that holds nothing but WAL that was waiting to be archived. */
+    static final String UNARCHIVED_WAL_MARKER = "holdfast.unarchived-wal";
 
     /** File systems on which {@code cp --reflink} may work. */
     private static final Set<String> REFLINK_FILE_SYSTEMS = Set.of("bcachefs", "btrfs", "xfs", "zfs");
@@ -206,6 +210,11 @@ public final class DataDirectorySwap {
         }
     }
 
+    /** Returns whether the retained directory is needed only until its WAL is archived. */
+    public static boolean holdsOnlyUnarchivedWal(Path retained) {
+        return Files.exists(retained.resolve(UNARCHIVED_WAL_MARKER));
+    }
+
     /** The other retained directories hold only WAL. */
     private static boolean mayHoldDatabase(Path retained) {
         return !Files.notExists(retained.resolve("PG_VERSION"));
@@ -233,19 +242,25 @@ public final class DataDirectorySwap {
 
     /**
      * Returns the directories that exceed the retention time or the number of copies, oldest first. Databases and saved WAL
-     * are counted separately, so that WAL never displaces a database.
+     * are counted separately, so that WAL never displaces a database. A directory with only unarchived WAL is not
+     * counted, and expires when that is archived.
      *
-     * @throws PostgresException if the parent of the data directory cannot be listed
+     * @throws PostgresException if the parent of the data directory or a directory with WAL cannot be listed
      */
     public List<Path> expiredDirectories(Duration retention, int copies, Instant now) throws PostgresException {
         List<Path> retained = retainedDirectories();
-        List<Path> excess =
-                retained.stream()
-                        .collect(Collectors.partitioningBy(DataDirectorySwap::mayHoldDatabase))
-                        .values()
-                        .stream()
-                        .flatMap(ofKind -> ofKind.reversed().stream().skip(copies))
-                        .toList();
+        List<Path> excess = new ArrayList<>();
+        retained.stream()
+                .filter(path -> !holdsOnlyUnarchivedWal(path))
+                .collect(Collectors.partitioningBy(DataDirectorySwap::mayHoldDatabase))
+                .values()
+                .forEach(ofKind -> ofKind.reversed().stream().skip(copies).forEach(excess::add));
+        for (Path path : retained) {
+            if (holdsOnlyUnarchivedWal(path)
+                    && LeftoverWalArchiver.unarchivedFiles(path).isEmpty()) {
+                excess.add(path);
+            }
+        }
         return retained.stream()
                 .filter(path -> excess.contains(path)
                         || retainedSince(path).orElse(now).plus(retention).isBefore(now))

@@ -88,6 +88,7 @@ public final class InPlaceRewind {
         // An earlier attempt saved the WAL before crash recovery could recycle any of it.
         Optional<Path> earlier = swap.newestRetained()
                 .filter(retained -> Files.notExists(retained.resolve("PG_VERSION")))
+                .filter(retained -> !DataDirectorySwap.holdsOnlyUnarchivedWal(retained))
                 .filter(retained -> !files.isEmpty() && Files.exists(retained.resolve(files.getLast())));
         if (earlier.isPresent()) {
             return earlier.get();
@@ -139,16 +140,22 @@ public final class InPlaceRewind {
                 .isPresent()) {
             data.configureAsCopy(settings.configurationDirectory(), settings.effectiveRestoreCommand());
         }
-        copier.checkpoint(primary);
+        DataDirectoryCopier.SourceWal sourceWal = copier.checkpoint(primary);
         local.unusableDataMarker().set(Optional.of(saved));
         try {
             copier.runRewind(data, upstream);
-            return Optional.empty();
         } catch (PostgresException e) {
             data.createStandbySignal();
             if (DataDirectoryCopier.failedBeforeChanges(e)) {
                 local.unusableDataMarker().clear();
             }
+            return Optional.of("the rewind failed: " + e.getMessage());
+        }
+        try {
+            copier.completeWal(data, sourceWal);
+            return Optional.empty();
+        } catch (PostgresException e) {
+            data.createStandbySignal();
             return Optional.of("the rewind failed: " + e.getMessage());
         }
     }

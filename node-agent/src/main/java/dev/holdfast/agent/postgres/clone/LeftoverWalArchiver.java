@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * Archives WAL that PostgreSQL does not: segments that a primary had completed but not archived when it stopped. A
  * standby archives nothing, discards what it had left as a primary, and treats all received WAL as archived. A former
  * primary therefore archives its leftover WAL here, including WAL in replaced data directories. A promoted node
- * archives received WAL that the archive lacks, because the former primary's disk may be lost. Not thread-safe, except
- * for {@link #lastError} and {@link #isComplete}.
+ * archives received WAL that the archive lacks, because the former primary's disk may be lost. Call
+ * {@link #archiveLeftovers} from one thread; the other methods are thread-safe.
  */
 public final class LeftoverWalArchiver {
 
@@ -40,12 +40,6 @@ public final class LeftoverWalArchiver {
 
     /** Set in the environment of the archive command, so that it can tell these calls from the server's. */
     public static final String ENVIRONMENT_VARIABLE = "HOLDFAST_LEFTOVER_WAL";
-
-    /** More files may take longer to archive than a standby takes to reach its next restartpoint. */
-    private static final int MAX_FILES_IN_PLACE = 8;
-
-    /** Keeps a command line well below the limit of the operating system. */
-    private static final int FILES_PER_COMMAND = 1000;
 
     private static final String READY_SUFFIX = ".ready";
 
@@ -78,8 +72,10 @@ public final class LeftoverWalArchiver {
     private final PostgresBinaries binaries;
     private final DataDirectorySwap swap;
     private final InstantSource clock;
+    private final UnarchivedWalSaver saver;
     private final Set<Path> complete = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> error = Optional.empty();
+    private volatile long upstreamTimeline;
     private Optional<String> lastFailedFile = Optional.empty();
     private long checkedTimeline;
 
@@ -89,6 +85,51 @@ public final class LeftoverWalArchiver {
         this.binaries = binaries;
         this.swap = swap;
         this.clock = clock;
+        this.saver = new UnarchivedWalSaver(local, binaries, swap, clock);
+    }
+
+    /** Sets the timeline of this standby's primary. A standby whose disk is full has no segment of it. */
+    public void setUpstreamTimeline(long timeline) {
+        upstreamTimeline = timeline;
+    }
+
+    /**
+     * Saves the WAL that a stopped server has not archived, or archives it if that fails, because the server would remove it
+     * as a standby. Saving comes first, because it does not depend on the archive, and commits may wait for this node.
+     *
+     * @throws PostgresException if a file can neither be saved nor archived, or the files or the settings cannot be read
+     * @throws InterruptedException if interrupted while a file is copied or archived; the next call continues
+     */
+    public void secureUnarchivedWal() throws PostgresException, InterruptedException {
+        Path data = local.dataDirectory().path();
+        List<String> files = waitingFiles(data);
+        if (files.isEmpty() || !readSetting("archive_mode").equals("on")) {
+            return;
+        }
+        try {
+            saver.copyOrMove(files);
+        } catch (PostgresException e) {
+            Pass pass = new Pass(Long.MAX_VALUE, Optional.of(readSetting("archive_command")));
+            for (String file : waitingFiles(data)) {
+                if (!pass.archive(data, file)) {
+                    throw new PostgresException(
+                            "The server is not started as a standby, because it would remove WAL that can neither be saved"
+                                    + " nor archived. Free space or repair the archive. " + e.getMessage() + ". "
+                                    + pass.reason,
+                            e);
+                }
+                markArchived(data, file);
+            }
+        }
+    }
+
+    /** Reads a setting of the stopped server. Log messages would be mixed into the output. */
+    private String readSetting(String name) throws PostgresException, InterruptedException {
+        List<String> arguments = new ArrayList<>(
+                List.of("-C", name, "-D", local.settings().data().toString(), "-c", "log_min_messages=error"));
+        arguments.addAll(local.settings().configFileArguments());
+        return binaries.run("postgres", arguments, Map.of(), local.timeouts().start())
+                .strip();
     }
 
     /** Returns what cannot be archived and why, or empty if there is no error. */
@@ -117,8 +158,11 @@ public final class LeftoverWalArchiver {
         if (timeline.isEmpty()) {
             return;
         }
-        Pass pass = new Pass(timeline.get());
         boolean isStandby = local.dataDirectory().hasStandbySignal();
+        Pass pass = new Pass(
+                isStandby ? Math.max(timeline.get(), upstreamTimeline) : timeline.get(),
+                local.queryValue(
+                        "SELECT current_setting('archive_command') WHERE current_setting('archive_mode') = 'on'"));
         if (isStandby) {
             pass.saveEndangeredFiles();
         }
@@ -137,39 +181,6 @@ public final class LeftoverWalArchiver {
             pass.archiveReceived();
         }
         pass.reportResult();
-    }
-
-    /** Copies WAL files to a retained directory, from which they are archived instead. */
-    private void saveFiles(List<String> files) throws PostgresException, InterruptedException {
-        Path data = local.dataDirectory().path();
-        Path staging = swap.walStagingDirectory();
-        List<String> names = files.stream()
-                .flatMap(file -> Stream.of("pg_wal/" + file, "pg_wal/archive_status/" + file + READY_SUFFIX))
-                .toList();
-        try {
-            FileTree.delete(staging);
-            swap.requireSpace(files.size() * local.observe().segmentSize());
-            binaries.createDirectory(staging);
-            for (int start = 0; start < names.size(); start += FILES_PER_COMMAND) {
-                List<String> command =
-                        new ArrayList<>(List.of("cp", "--reflink=auto", "--parents", "-t", staging.toString()));
-                command.addAll(names.subList(start, Math.min(names.size(), start + FILES_PER_COMMAND)));
-                binaries.runIn(data, command, local.timeouts().copy());
-            }
-            binaries.runSystemCommand(
-                    List.of("sync", "--file-system", staging.toString()),
-                    local.timeouts().copy());
-        } catch (IOException e) {
-            throw new PostgresException("Cannot delete " + staging + ": " + e, e);
-        }
-        // A segment that the server has recycled in the meantime may have been overwritten while it was copied.
-        if (!files.stream().allMatch(file -> Files.exists(walDirectory(data).resolve(file)))) {
-            throw new PostgresException("The server removed unarchived WAL while it was being saved");
-        }
-        log.info("Saved {} unarchived WAL files in {}", files.size(), swap.retain(staging, clock.instant()));
-        for (String file : files) {
-            markArchived(data, file);
-        }
     }
 
     /** A restore can replace one database with another. A directory with only saved WAL has no control file. */
@@ -193,19 +204,18 @@ public final class LeftoverWalArchiver {
         private Optional<String> firstFailed = Optional.empty();
         private String reason = "";
 
-        Pass(long timeline) throws PostgresException {
+        Pass(long timeline, Optional<String> command) {
             this.timeline = timeline;
-            this.command = local.queryValue(
-                    "SELECT current_setting('archive_command') WHERE current_setting('archive_mode') = 'on'");
+            this.command = command;
         }
 
-        /** A standby removes old segments at a restartpoint even if they are not archived, so they may need a copy. */
+        /** Covers a standby that this agent did not start. It removes old segments even if they are not archived. */
         void saveEndangeredFiles() throws InterruptedException {
             Path data = local.dataDirectory().path();
             try {
                 List<String> files = pendingFiles(data);
-                if (files.size() > MAX_FILES_IN_PLACE || (!files.isEmpty() && lastFailedFile.isPresent())) {
-                    saveFiles(files);
+                if (!files.isEmpty()) {
+                    saver.copy(files);
                 }
             } catch (PostgresException e) {
                 recordFailure(
@@ -253,9 +263,8 @@ public final class LeftoverWalArchiver {
         private List<String> pendingFiles(Path data) throws PostgresException {
             return command.isEmpty()
                     ? List.of()
-                    : filesWithStatus(data, READY_SUFFIX).stream()
+                    : waitingFiles(data).stream()
                             .filter(file -> WalDirectory.timelineOf(file) < timeline)
-                            .filter(file -> !Files.notExists(walDirectory(data).resolve(file)))
                             .toList();
         }
 
@@ -477,7 +486,14 @@ public final class LeftoverWalArchiver {
         }
     }
 
-    private static void markArchived(Path data, String file) throws PostgresException {
+    /** Returns the WAL files that exist and are waiting to be archived, oldest first. */
+    private static List<String> waitingFiles(Path data) throws PostgresException {
+        return unarchivedFiles(data).stream()
+                .filter(file -> !Files.notExists(walDirectory(data).resolve(file)))
+                .toList();
+    }
+
+    static void markArchived(Path data, String file) throws PostgresException {
         Path statusDirectory = archiveStatusDirectory(data);
         try {
             Files.move(

@@ -58,6 +58,9 @@ public final class DataDirectory {
     /** Stored in the data directory, so that it goes when the data is replaced. Base backups omit it. */
     private static final String AHEAD = "pgsql_tmp.holdfast.ahead";
 
+    /** Base backups omit it, and {@code pg_rewind} removes it. */
+    private static final String TWO_PHASE_CHECKED = "pgsql_tmp.holdfast.twophase";
+
     private final Path path;
     private final Path configuration;
 
@@ -435,14 +438,33 @@ public final class DataDirectory {
      * @throws PostgresException if the file that holds the mark cannot be written or deleted durably
      */
     public void markAhead(boolean isAhead) throws PostgresException {
-        if (isAhead == isMarkedAhead()) {
-            return;
+        if (isAhead != isMarkedAhead()) {
+            setMark(AHEAD, isAhead);
         }
-        runFileOperation("update " + AHEAD, () -> {
-            if (isAhead) {
-                DurableFile.write(path.resolve(AHEAD), "");
+    }
+
+    /** Returns whether the two-phase state files were found to be right since the data was last cloned or rewound. */
+    public boolean isTwoPhaseChecked() {
+        return Files.exists(path.resolve(TWO_PHASE_CHECKED));
+    }
+
+    /**
+     * Sets or clears the mark that {@link #isTwoPhaseChecked} reads.
+     *
+     * @throws PostgresException if the file that holds the mark cannot be written or deleted durably
+     */
+    public void markTwoPhaseChecked(boolean isChecked) throws PostgresException {
+        if (isChecked != isTwoPhaseChecked()) {
+            setMark(TWO_PHASE_CHECKED, isChecked);
+        }
+    }
+
+    private void setMark(String name, boolean isSet) throws PostgresException {
+        runFileOperation("update " + name, () -> {
+            if (isSet) {
+                DurableFile.write(path.resolve(name), "");
             } else {
-                DurableFile.delete(path.resolve(AHEAD));
+                DurableFile.delete(path.resolve(name));
             }
             return path;
         });

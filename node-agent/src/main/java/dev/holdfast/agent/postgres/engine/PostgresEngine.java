@@ -12,6 +12,7 @@ import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
 import dev.holdfast.agent.postgres.clone.InPlaceRewind;
 import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
+import dev.holdfast.agent.postgres.clone.WalFetcher;
 import dev.holdfast.agent.postgres.config.DriftLog;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
@@ -25,6 +26,7 @@ import dev.holdfast.agent.postgres.replication.DivergedWalTracker;
 import dev.holdfast.agent.postgres.replication.DurabilityAudit;
 import dev.holdfast.agent.postgres.replication.FailoverPrerequisites;
 import dev.holdfast.agent.postgres.replication.Promoter;
+import dev.holdfast.agent.postgres.replication.RejoinGate;
 import dev.holdfast.agent.postgres.replication.StandbySetup;
 import dev.holdfast.agent.postgres.replication.StandbyStarter;
 import dev.holdfast.agent.postgres.replication.SyncQuorumApplier;
@@ -78,6 +80,7 @@ public final class PostgresEngine {
     private final DataDirectorySwap swap;
     private final DivergedWalTracker divergedWal;
     private final LeftoverWalArchiver walArchiver;
+    private final RejoinGate gate;
     private final StandbySetup standbySetup;
     private final StandbyStarter standbyStarter;
     private final SyncQuorumApplier quorumApplier;
@@ -109,8 +112,17 @@ public final class PostgresEngine {
         this.walArchiver = new LeftoverWalArchiver(local, binaries, swap, clock);
         DataDirectoryCopier copier = new DataDirectoryCopier(settings, binaries, swap);
         this.stagedRestore = new StagedRestore(local, swap, copier);
+        this.gate = new RejoinGate(local, walArchiver);
+        local.setStartGate(gate);
         this.standbySetup = new StandbySetup(
-                local, swap, copier, new InPlaceRewind(local, binaries, swap, copier), divergedWal, clock);
+                local,
+                swap,
+                copier,
+                new InPlaceRewind(local, binaries, swap, copier),
+                divergedWal,
+                gate,
+                new WalFetcher(settings, binaries),
+                clock);
         this.standbyStarter = new StandbyStarter(local);
         this.quorumApplier = new SyncQuorumApplier(
                 local, work -> Thread.ofVirtual().name("sync-quorum").start(work));
@@ -306,11 +318,12 @@ public final class PostgresEngine {
     }
 
     /**
-     * Returns whether the server streams from the upstream, and continues to after a restart.
+     * Returns whether the server receives WAL from the upstream, and continues to after a restart.
      *
-     * @throws PostgresException if the running server cannot be queried, or its managed settings cannot be read
+     * @throws PostgresException if the running server or its upstream cannot be queried, or its settings cannot be read
+     * @throws InterruptedException if interrupted while waiting, for up to a second, for the flush LSN to advance
      */
-    public boolean isFollowing(Endpoint upstream) throws PostgresException {
+    public boolean isFollowing(Endpoint upstream) throws PostgresException, InterruptedException {
         return local.isRunning() && standbySetup.isFollowing(upstream, observe());
     }
 
@@ -597,6 +610,15 @@ public final class PostgresEngine {
         prerequisites.check();
         audit.checkFsync();
         audit.checkSubscriptions();
+    }
+
+    /**
+     * Returns whether the running server is a standby that needs a restart; see {@link RejoinGate#auditTwoPhaseState}.
+     *
+     * @throws PostgresException if the server or its two-phase state files cannot be examined
+     */
+    public boolean auditTwoPhaseState() throws PostgresException {
+        return gate.auditTwoPhaseState();
     }
 
     /** Returns the names of the enabled subscriptions, as of the last {@link #auditServer}. */
@@ -933,8 +955,9 @@ public final class PostgresEngine {
             return;
         }
         ServerObservation observed = local.observe();
-        if (observed.isStreaming() || !observed.inRecovery()) {
-            for (Path path : expired) {
+        for (Path path : expired) {
+            // Archived WAL may be what keeps a standby on a full disk from streaming.
+            if (observed.isStreaming() || !observed.inRecovery() || DataDirectorySwap.holdsOnlyUnarchivedWal(path)) {
                 log.info("Deleting the replaced data directory {}", path);
                 swap.delete(path);
             }

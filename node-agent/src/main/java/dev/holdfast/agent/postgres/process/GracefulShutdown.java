@@ -141,9 +141,10 @@ public final class GracefulShutdown {
     private void prepareShutdown(Duration timeout, Duration paddingTimeout) throws InterruptedException {
         WalPadding padding = new WalPadding(local, paddingTimeout);
         try {
-            local.pauseArchiver();
             padding.fillTo(WalPadding.BEFORE_CHECKPOINT);
             local.sqlClient().execute(timeout, "CHECKPOINT");
+            // Not earlier: WAL that is left unarchived must be saved before this node can acknowledge commits.
+            local.pauseArchiver();
             padding.fillTo(WalPadding.BEFORE_SHUTDOWN);
             terminateStuckSenders();
         } catch (PostgresException e) {

@@ -62,6 +62,8 @@ public final class LocalServer {
     private volatile String endKnownForStart = "";
     private volatile Optional<WrittenSettings> lastWritten = Optional.empty();
     private volatile Optional<String> slotWalLimit = Optional.empty();
+    private volatile Optional<Lsn> stalledAt = Optional.empty();
+    private volatile StartupTask startGate = () -> {};
 
     /** The settings that were last written to disk. */
     private record WrittenSettings(ManagedSettings settings, boolean clientsBlocked) {}
@@ -181,16 +183,21 @@ public final class LocalServer {
         return postmaster.isExiting();
     }
 
-    /** Work that is repeated while a server does not accept queries yet. */
+    /** Work that precedes a start, or is repeated while a server does not accept queries yet. */
     @FunctionalInterface
     public interface StartupTask {
         /**
-         * Performs the work once, after a query has failed.
+         * Performs the work once.
          *
-         * @throws PostgresException to end the wait for the server with a failure
+         * @throws PostgresException to fail the start
          * @throws InterruptedException if the work blocks and is interrupted
          */
         void run() throws PostgresException, InterruptedException;
+    }
+
+    /** Sets the task that must succeed before each start of the postmaster. */
+    public void setStartGate(StartupTask gate) {
+        startGate = gate;
     }
 
     /**
@@ -206,9 +213,9 @@ public final class LocalServer {
     /**
      * Starts the server, and repeats the task until it accepts queries.
      *
-     * @throws PostgresException if the data is marked as unusable or belongs to another major version, the server exits
-     *     even with its last known good parameters, the task fails, or the start timeout expires. In the last two
-     *     cases, the server keeps running
+     * @throws PostgresException if the data is marked as unusable or belongs to another major version, the start gate
+     *     fails, the server exits even with its last known good parameters, the task fails, or the start timeout
+     *     expires. In the last two cases, the server keeps running
      * @throws InterruptedException if interrupted during the wait; a server that was started keeps running
      */
     public void start(StartupTask whileStarting) throws PostgresException, InterruptedException {
@@ -222,11 +229,18 @@ public final class LocalServer {
                             + binaries.majorVersion() + ". Check holdfast.agent.postgres.bin-dir");
         }
         try {
-            postmaster.start(binaries);
+            launch();
             awaitObservation(whileStarting);
             verifyNewParameters();
         } catch (PostgresException e) {
             startWithLastKnownGood(e, whileStarting);
+        }
+    }
+
+    private void launch() throws PostgresException, InterruptedException {
+        if (!postmaster.isRunning()) {
+            startGate.run();
+            postmaster.start(binaries);
         }
     }
 
@@ -286,7 +300,7 @@ public final class LocalServer {
         parameters.revertToLastKnownGood(String.valueOf(failure.getMessage()));
         rewriteParameters();
         try {
-            postmaster.start(binaries);
+            launch();
             awaitObservation(whileStarting);
         } catch (PostgresException e) {
             // The parameters were not the cause.
@@ -427,7 +441,17 @@ public final class LocalServer {
         }
         Lsn end = observed.flushed().get();
         long timeline = wal.timelineAt(end, observed.segmentSize()).orElse(observed.timeline());
-        return observed.withTimeline(timeline).withEndKnown(endKnownForStart.equals(observed.startedAt()));
+        return observed.withTimeline(timeline)
+                .withEndKnown(endKnownForStart.equals(observed.startedAt()))
+                .withReceiver(
+                        stalledAt.equals(observed.flushed())
+                                ? observed.receiver().map(ServerObservation.Receiver::asStalled)
+                                : observed.receiver());
+    }
+
+    /** Sets a flush LSN at which the standby receives nothing, so that it is not observed as streaming while it is there. */
+    public void setStalledAt(Optional<Lsn> flushed) {
+        stalledAt = flushed;
     }
 
     /**

@@ -413,11 +413,8 @@ public final class PostgresClient implements AutoCloseable {
             if (!TOO_MANY_CONNECTIONS.equals(refused.getSQLState()) && !isCausedBySettings(refused)) {
                 throw refused;
             }
-            Properties properties = textProperties();
-            properties.setProperty("replication", "database");
-            properties.setProperty("preferQueryMode", "simple");
             try {
-                return open(jdbcUrl(DATABASE), properties, readTimeout);
+                return connectForReplication(readTimeout);
             } catch (SQLException e) {
                 String reason = NestedExceptionUtils.getMostSpecificCause(e).getMessage();
                 throw new SQLException(
@@ -426,6 +423,18 @@ public final class PostgresClient implements AutoCloseable {
                         e);
             }
         }
+    }
+
+    /**
+     * Opens a replication session, which runs both SQL and replication commands.
+     *
+     * @throws SQLException if the server is unreachable, or refuses the session because it has no free WAL sender
+     */
+    public Connection connectForReplication(Duration readTimeout) throws SQLException {
+        Properties properties = textProperties();
+        properties.setProperty("replication", "database");
+        properties.setProperty("preferQueryMode", "simple");
+        return open(jdbcUrl(DATABASE), properties, readTimeout);
     }
 
     /**

@@ -33,11 +33,20 @@ public final class ServerLog {
 
     /** Returns the last error among the last lines, from its severity on. Empty if the file is unreadable. */
     public Optional<String> lastError(int lines) {
+        return lastMessage("ERROR:", lines);
+    }
+
+    /** Like {@link #lastError}, for an operation whose failure has ended a process, such as the WAL receiver. */
+    public Optional<String> lastFailure(int lines) {
+        return lastMessage("FATAL:  could not ", lines);
+    }
+
+    private Optional<String> lastMessage(String start, int lines) {
         try {
             return output.lastLines(lines).reversed().stream()
-                    .filter(line -> line.contains("ERROR:"))
+                    .filter(line -> line.contains(start))
                     .findFirst()
-                    .map(line -> line.substring(line.indexOf("ERROR:")));
+                    .map(line -> line.substring(line.indexOf(start)));
         } catch (IOException _) {
             return Optional.empty();
         }

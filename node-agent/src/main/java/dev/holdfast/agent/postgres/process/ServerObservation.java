@@ -52,7 +52,13 @@ public record ServerObservation(
     }
 
     /** A standby's WAL receiver, with the end of WAL that the upstream last reported. */
-    public record Receiver(String status, String host, int port, Optional<Lsn> upstreamEnd) {}
+    public record Receiver(String status, String host, int port, Optional<Lsn> upstreamEnd) {
+
+        /** PostgreSQL has no such status: it shows a receiver that fails after each connection as streaming. */
+        Receiver asStalled() {
+            return new Receiver("stalled", host, port, upstreamEnd);
+        }
+    }
 
     /**
      * A standby that is connected to the server.
@@ -128,9 +134,13 @@ public record ServerObservation(
 
     /** Returns whether this is a standby that streams from the upstream. */
     public boolean isStreamingFrom(Endpoint upstream) {
-        return isStreaming()
-                && receiver.filter(from -> from.host().equals(upstream.host()) && from.port() == upstream.port())
-                        .isPresent();
+        return isStreaming() && hasReceiverFor(upstream);
+    }
+
+    /** Returns whether a WAL receiver is connected to the upstream, in any state. */
+    public boolean hasReceiverFor(Endpoint upstream) {
+        return receiver.filter(from -> from.host().equals(upstream.host()) && from.port() == upstream.port())
+                .isPresent();
     }
 
     /** Omits the password. */

@@ -70,12 +70,18 @@ public final class SlotAudit {
         local.asyncStandbySlots().update(observed.slots(), streaming);
 
         List<String> unused = lasting(
-                unusedSince, names(observed, slot -> observed.inRecovery() && !slot.active() && !slot.synced()));
+                unusedSince,
+                names(
+                        observed,
+                        slot -> observed.inRecovery()
+                                && !slot.active()
+                                && !slot.synced()
+                                && slot.kind() != Kind.STANDBY));
         List<NodeProblem> problems = new ArrayList<>();
         add(
                 problems,
                 "is a standby with unused replication slots, which retain WAL and can hold back vacuum",
-                unused.stream().filter(name -> !isDisposable(name, observed)).toList());
+                unused.stream().filter(name -> !isDisposable(name)).toList());
         // A standby replaces an invalidated copy by itself.
         add(
                 problems,
@@ -88,16 +94,18 @@ public final class SlotAudit {
         local.problems().update(SOURCE, problems);
 
         if (upstream.filter(observed::isStreamingFrom).isPresent()) {
-            dropStandbySlots(
-                    local,
-                    unused.stream().filter(name -> isDisposable(name, observed)).toList());
+            for (String name : unused) {
+                if (isDisposable(name)) {
+                    dropUnused(local, name);
+                }
+            }
             dropReplacedFailoverSlots(observed, upstream.orElseThrow());
         }
     }
 
     /** An upgrade uses only slots on the primary, and never returns to those of a former one. */
-    private static boolean isDisposable(String slot, ServerObservation standby) {
-        return standby.slots().contains(slot) || slot.startsWith(UpgradeNames.SLOT_PREFIX);
+    private static boolean isDisposable(String slot) {
+        return slot.startsWith(UpgradeNames.SLOT_PREFIX);
     }
 
     private List<String> unprotectedSlots(ServerObservation observed) throws PostgresException {
@@ -107,17 +115,6 @@ public final class SlotAudit {
                 || local.queryValue("SELECT 1 WHERE current_setting(?) <> ''", ManagedSettings.STANDBY_SLOTS)
                         .isPresent();
         return isProtected ? List.of() : failover;
-    }
-
-    /**
-     * Drops these slots of other standbys from a streaming standby, unless they are in use. The primary retains their WAL.
-     *
-     * @throws PostgresException if a query fails
-     */
-    static void dropStandbySlots(LocalServer standby, List<String> names) throws PostgresException {
-        for (String name : names) {
-            dropUnused(standby, name);
-        }
     }
 
     /**
@@ -144,7 +141,7 @@ public final class SlotAudit {
     }
 
     /** Repeats the conditions in the statement, because the server may have been promoted since it was observed. */
-    private static void dropUnused(LocalServer standby, String name) throws PostgresException {
+    static void dropUnused(LocalServer standby, String name) throws PostgresException {
         standby.queryValue("""
                         SELECT slot_name, pg_drop_replication_slot(slot_name) FROM pg_replication_slots
                         WHERE slot_name = ? AND NOT active AND pg_is_in_recovery()""", name)

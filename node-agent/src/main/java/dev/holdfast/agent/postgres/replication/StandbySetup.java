@@ -3,18 +3,16 @@ package dev.holdfast.agent.postgres.replication;
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.EngineSettings;
-import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
 import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
 import dev.holdfast.agent.postgres.clone.InPlaceRewind;
+import dev.holdfast.agent.postgres.clone.WalFetcher;
 import dev.holdfast.agent.postgres.config.DataDirectory;
-import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.process.Postmaster;
 import dev.holdfast.agent.postgres.process.ServerObservation;
-import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.agent.postgres.wal.WalDivergence;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.DivergedWal;
@@ -23,7 +21,6 @@ import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,26 +38,13 @@ public final class StandbySetup {
     /** The number of consecutive checks that must find no WAL receiver. */
     private static final int CHECKS_WITHOUT_RECEIVER = 2;
 
-    /** A standby whose upstream has a free WAL sender usually streams within this time. */
-    private static final Duration CONNECT_GRACE_PERIOD = Duration.ofSeconds(1);
-
-    /** Ends one WAL sender of another client if none is free, preferring an idle one and sparing base backups. */
-    private static final String FREE_WAL_SENDER = """
-            WITH senders AS (
-                SELECT r.*, s.slot_name FROM pg_stat_replication AS r
-                LEFT JOIN pg_replication_slots AS s ON s.active_pid = r.pid WHERE r.pid <> pg_backend_pid())
-            SELECT pid || ' (' || application_name || ')', pg_terminate_backend(pid) FROM (
-                SELECT * FROM senders
-                WHERE (SELECT count(*) FROM senders) >= current_setting('max_wal_senders')::int
-                    AND NOT EXISTS (SELECT FROM senders WHERE application_name = ?)
-                    AND application_name <> ? AND NOT starts_with(coalesce(slot_name::text, ''), ?)
-                ORDER BY state = 'backup', state <> 'startup', backend_start DESC LIMIT 1) AS chosen""";
-
     private final LocalServer local;
     private final DataDirectorySwap swap;
     private final DataDirectoryCopier copier;
     private final InPlaceRewind inPlace;
     private final DivergedWalTracker divergedWal;
+    private final RejoinGate gate;
+    private final WalFetcher fetcher;
     private final InstantSource clock;
     private final StandbyStarter starter;
     private final WalComparison comparison;
@@ -71,12 +55,16 @@ public final class StandbySetup {
             DataDirectoryCopier copier,
             InPlaceRewind inPlace,
             DivergedWalTracker divergedWal,
+            RejoinGate gate,
+            WalFetcher fetcher,
             InstantSource clock) {
         this.local = local;
         this.swap = swap;
         this.copier = copier;
         this.inPlace = inPlace;
         this.divergedWal = divergedWal;
+        this.gate = gate;
+        this.fetcher = fetcher;
         this.clock = clock;
         this.starter = new StandbyStarter(local);
         this.comparison = new WalComparison(local);
@@ -137,9 +125,10 @@ public final class StandbySetup {
         if (primary.inRecovery()) {
             requireSameWal(own.orElseThrow(), upstream, source);
             local.apply(local.standbySettings(Optional.of(upstream)), false);
-            awaitStreaming(upstream);
+            new CatchUp(local, fetcher, upstream, source).await();
             return ActionResult.of("streaming from " + upstream + ", a standby that has all WAL of this node");
         }
+        gate.setUpstreamTimeline(primary.timeline());
         if (!local.isRunning() && canResumeAsStandby) {
             starter.start(Optional.of(upstream));
         }
@@ -158,8 +147,7 @@ public final class StandbySetup {
         }
         if (result == WalComparison.Result.PREFIX) {
             local.apply(local.standbySettings(Optional.of(upstream)), false);
-            boolean restored = catchUpFromArchive(upstream, source, primary);
-            awaitStreaming(upstream);
+            boolean restored = new CatchUp(local, fetcher, upstream, source).await();
             return ActionResult.of(
                     "streaming from " + upstream + (restored ? " after restoring WAL from the archive" : ""));
         }
@@ -183,68 +171,6 @@ public final class StandbySetup {
     }
 
     /**
-     * Catches up from the archive if the standby is too far behind to stream, and returns whether it did. Only WAL of
-     * the upstream's own timeline is restored: on an older timeline, a former primary may have archived WAL beyond the
-     * fork.
-     */
-    private boolean catchUpFromArchive(Endpoint upstream, PostgresClient source, ServerObservation primary)
-            throws PostgresException, InterruptedException {
-        Optional<String> command = local.settings().effectiveRestoreCommand();
-        ServerObservation own = local.awaitObservation();
-        if (command.isEmpty() || own.timeline() != primary.timeline() || !lacksWalFor(own, source, primary)) {
-            return false;
-        }
-        ManagedSettings settings = local.standbySettings(Optional.of(upstream));
-        local.apply(settings.withRestoreCommand(command.get()), false);
-        try {
-            boolean streaming = local.poller()
-                    .pollUntil(local.timeouts().copy(), () -> awaitRestoreProgress(upstream, source, primary));
-            if (!streaming) {
-                throw new PostgresException("Timed out restoring WAL from the archive");
-            }
-        } catch (PostgresException e) {
-            local.apply(settings, false);
-            throw e;
-        }
-        local.apply(settings, false);
-        return true;
-    }
-
-    private boolean lacksWalFor(ServerObservation standby, PostgresClient upstream, ServerObservation primary)
-            throws PostgresException {
-        Lsn next = standby.flushed().orElse(Lsn.ZERO);
-        if (next.compareTo(primary.written().orElseThrow()) >= 0) {
-            return false;
-        }
-        String file = WalDirectory.segmentName(primary.timeline(), next.value(), primary.segmentSize());
-        return upstream.queryValue(local.timeouts().call(), "SELECT (pg_stat_file(?, true)).size", "pg_wal/" + file)
-                .isEmpty();
-    }
-
-    /** Waits for replay to advance, and returns whether the standby is streaming. Fails if replay is stuck. */
-    private boolean awaitRestoreProgress(Endpoint upstream, PostgresClient source, ServerObservation primary)
-            throws PostgresException, InterruptedException {
-        Lsn before = local.observe().replayed().orElse(Lsn.ZERO);
-        boolean progressed = local.poller().pollUntil(local.timeouts().stream(), () -> {
-            ServerObservation current = local.observe();
-            return current.replayed().orElse(Lsn.ZERO).compareTo(before) > 0
-                    || canKeepStreaming(current, upstream, source, primary);
-        });
-        if (!progressed) {
-            throw new PostgresException("WAL that " + upstream + " has removed cannot be restored with restore-command."
-                    + " Reinitialize this standby");
-        }
-        return canKeepStreaming(local.observe(), upstream, source, primary);
-    }
-
-    /** Also checks the upstream's files, because a receiver reports streaming until it finds a segment removed. */
-    private boolean canKeepStreaming(
-            ServerObservation standby, Endpoint upstream, PostgresClient source, ServerObservation primary)
-            throws PostgresException {
-        return standby.isStreamingFrom(upstream) && !lacksWalFor(standby, source, primary);
-    }
-
-    /**
      * Clones the upstream and streams from it. The old data is retained next to the data directory.
      *
      * @throws PostgresException if the upstream is unreachable, is not a primary or cannot be cloned, which leaves the
@@ -259,6 +185,7 @@ public final class StandbySetup {
         stopPrimary();
         try (PostgresClient source = local.clientFor(upstream).withConnectionPool()) {
             ServerObservation primary = awaitUpstream(source, observed -> !observed.inRecovery());
+            gate.setUpstreamTimeline(primary.timeline());
             local.createSlot(source, SlotName.of(local.settings().node()));
             divergedWal.measure(source, primary, token);
             copier.prepareClone(source);
@@ -351,15 +278,17 @@ public final class StandbySetup {
     }
 
     /**
-     * Returns whether the observed server streams from the upstream, and is configured to do so after a restart.
+     * Returns whether the observed server receives WAL from the upstream, and is configured to do so after a restart.
      *
-     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
+     * @throws PostgresException if the managed settings cannot be computed or read, or either server cannot be queried
+     * @throws InterruptedException if interrupted while waiting, for up to a second, for the flush LSN to advance
      */
-    public boolean isFollowing(Endpoint upstream, ServerObservation observed) throws PostgresException {
-        return observed.inRecovery()
-                && observed.isStreamingFrom(upstream)
+    public boolean isFollowing(Endpoint upstream, ServerObservation observed)
+            throws PostgresException, InterruptedException {
+        return observed.isStreamingFrom(upstream)
                 && local.dataDirectory().hasStandbySignal()
-                && local.isApplied(local.standbySettings(Optional.of(upstream)), observed);
+                && local.isApplied(local.standbySettings(Optional.of(upstream)), observed)
+                && new CatchUp(local, fetcher, upstream, local.clientFor(upstream)).isReceiving();
     }
 
     /** Stops the server if it may be a primary, including one that is frozen or already stopping. */
@@ -437,8 +366,7 @@ public final class StandbySetup {
         String method = "rewound in place to " + upstream;
         divergedWal.recordRetained(Optional.of(saved), method);
         local.unusableDataMarker().clear();
-        local.start();
-        awaitStreaming(upstream);
+        startCopy(upstream);
         return new ActionResult(method + "; the diverged WAL is in " + saved, Optional.of(saved));
     }
 
@@ -466,8 +394,7 @@ public final class StandbySetup {
         Optional<Path> retained = swap.swapIn(clock.instant());
         local.unusableDataMarker().clear();
         divergedWal.recordRetained(saved.or(() -> retained), method);
-        local.start();
-        awaitStreaming(upstream);
+        startCopy(upstream);
         return new ActionResult(
                 method + retained.map(path -> "; the old data is in " + path).orElse(""), retained);
     }
@@ -493,36 +420,16 @@ public final class StandbySetup {
         return observed.getLast();
     }
 
-    private void awaitStreaming(Endpoint upstream) throws PostgresException, InterruptedException {
-
-        Poller.Condition isStreaming = () -> local.awaitObservation().isStreamingFrom(upstream);
-        if (!ReplayWait.pollUntil(local, CONNECT_GRACE_PERIOD, isStreaming)) {
-            freeWalSender(upstream);
+    /** Starts rewound or cloned data, and waits until it receives WAL. */
+    private void startCopy(Endpoint upstream) throws PostgresException, InterruptedException {
+        local.start();
+        if (gate.auditTwoPhaseState()) {
+            // A copy without WAL has its checkpoint only now.
+            local.stop();
+            local.start();
         }
-        if (!ReplayWait.pollUntil(local, local.timeouts().stream(), isStreaming)) {
-            throw new PostgresException(
-                    "The standby is not streaming from " + upstream + ". Check the server log; if the"
-                            + " upstream has removed WAL that the standby needs, reinitialize the standby");
-        }
-        SlotAudit.dropStandbySlots(local, local.observe().slots());
-    }
-
-    /** Commits can depend on this standby, whereas another client can reconnect later. */
-    private void freeWalSender(Endpoint upstream) {
-        try {
-            local.clientFor(upstream)
-                    .queryValue(
-                            local.timeouts().call(),
-                            FREE_WAL_SENDER,
-                            local.settings().node().value(),
-                            PostgresClient.APPLICATION_NAME,
-                            SlotName.PREFIX)
-                    .ifPresent(sender -> log.warn(
-                            "Terminated WAL sender {} on {}, which had none free for this standby. Raise max_wal_senders",
-                            sender,
-                            upstream));
-        } catch (PostgresException e) {
-            log.info("Cannot list the WAL senders of {}; continuing to wait: {}", upstream, e.getMessage());
+        try (PostgresClient source = local.clientFor(upstream).withConnectionPool()) {
+            new CatchUp(local, fetcher, upstream, source).await();
         }
     }
 

@@ -93,6 +93,18 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
                 .orElse(timeline);
     }
 
+    /**
+     * Returns, for each ancestor that has WAL after the position, the name of its first segment that is not part of this
+     * history. That segment contains the switch point, and may continue with other WAL.
+     */
+    public List<String> firstForeignSegments(Lsn from, long segmentSize) {
+        return forks.stream()
+                .filter(fork -> !fork.switchPoint().isBefore(from))
+                .map(fork -> WalDirectory.segmentName(
+                        fork.timeline(), fork.switchPoint().value(), segmentSize))
+                .toList();
+    }
+
     /** Returns the LSN at which this timeline forked from its parent, or empty for the first timeline. */
     public Optional<Lsn> forkLsn() {
         return forks.isEmpty() ? Optional.empty() : Optional.of(forks.getLast().switchPoint());

@@ -157,13 +157,29 @@ public final class WalDirectory {
      * @throws PostgresException if that segment was removed or cannot be read
      */
     public SegmentScan findCommit(Lsn from, long segmentSize) throws PostgresException {
-        // The first file provides the header. Older ones may be removed, and those of former timelines may be blank.
-        List<String> remaining = segments().stream()
+        return SegmentScan.of(directory, segmentsFrom(from, segmentSize), from, Instant.MIN);
+    }
+
+    /** Returns the 64-bit next transaction ID of the checkpoint record at the position; empty if that is not here. */
+    Optional<Long> readNextTransactionId(Lsn checkpoint) throws PostgresException {
+        List<String> all = segments();
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        long segmentSize = directory.resolve(all.getFirst()).toFile().length();
+        List<String> remaining = segmentsFrom(checkpoint, segmentSize);
+        return remaining.isEmpty() || compareSegment(remaining.getFirst(), checkpoint.value(), segmentSize) != 0
+                ? Optional.empty()
+                : WalReader.readNextTransactionId(directory, remaining, checkpoint);
+    }
+
+    /** The first file provides the header. Older ones may be removed, and those of former timelines may be blank. */
+    private List<String> segmentsFrom(Lsn from, long segmentSize) throws PostgresException {
+        return segments().stream()
                 .filter(name -> compareSegment(name, from.value(), segmentSize) >= 0)
                 .sorted(Comparator.comparing((String name) -> name.substring(TIMELINE_DIGITS))
                         .thenComparing(Comparator.reverseOrder()))
                 .toList();
-        return SegmentScan.of(directory, remaining, from, Instant.MIN);
     }
 
     /** Bytes of a segment file, which start at this offset in the file and at the position {@code start} in the WAL. */
@@ -323,6 +339,11 @@ public final class WalDirectory {
     /** Returns the name of the segment that contains the position. */
     public static String segmentName(long timeline, long position, long segmentSize) {
         return BackupCatalog.segmentName(timeline, Long.divideUnsigned(position, segmentSize), segmentSize);
+    }
+
+    /** Returns whether the file is a segment that ends before the position. */
+    public static boolean isSegmentBefore(String fileName, Lsn position, long segmentSize) {
+        return SEGMENT.matcher(fileName).matches() && compareSegment(fileName, position.value(), segmentSize) < 0;
     }
 
     /**

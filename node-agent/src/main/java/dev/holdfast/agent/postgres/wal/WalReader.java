@@ -41,6 +41,11 @@ final class WalReader implements AutoCloseable {
 
     private static final int XLOG_CHECKPOINT_SHUTDOWN = 0x00;
 
+    private static final int XLOG_CHECKPOINT_ONLINE = 0x10;
+
+    /** In a checkpoint record, the next transaction ID follows a short data header and 24 bytes (pg_control.h). */
+    private static final int NEXT_XID_OFFSET = RECORD_HEADER_SIZE + 2 + 24;
+
     private static final int XLOG_END_OF_RECOVERY = 0x90;
 
     /** In both of those records, the new and the previous timeline follow a short data header and eight bytes. */
@@ -153,6 +158,17 @@ final class WalReader implements AutoCloseable {
                 reader -> reader.nextRecord(at.value(), Optional.empty())
                         .filter(record -> record.startsTimeline(timeline))
                         .map(record -> record.prefix().getInt(CHECKSUM_OFFSET)));
+    }
+
+    /** Returns the next transaction ID in the checkpoint record at the position, or empty if there is no such record. */
+    static Optional<Long> readNextTransactionId(Path directory, List<String> segments, Lsn at)
+            throws PostgresException {
+        return withReader(
+                directory,
+                segments,
+                reader -> reader.nextRecord(at.value(), Optional.empty())
+                        .filter(WalRecord::isCheckpoint)
+                        .map(record -> record.prefix().getLong(NEXT_XID_OFFSET)));
     }
 
     /**
@@ -308,6 +324,12 @@ final class WalReader implements AutoCloseable {
                     && (kind == XLOG_CHECKPOINT_SHUTDOWN || kind == XLOG_END_OF_RECOVERY)
                     && prefix.getInt(TIMELINES_OFFSET) == timeline
                     && prefix.getInt(TIMELINES_OFFSET + Integer.BYTES) != timeline;
+        }
+
+        boolean isCheckpoint() {
+            int kind = info & 0xF0;
+            return resourceManager == RM_XLOG_ID
+                    && (kind == XLOG_CHECKPOINT_SHUTDOWN || kind == XLOG_CHECKPOINT_ONLINE);
         }
 
         boolean isCommit() {

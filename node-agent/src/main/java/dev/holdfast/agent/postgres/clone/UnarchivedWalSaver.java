@@ -1,0 +1,130 @@
+package dev.holdfast.agent.postgres.clone;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.ControlFile;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.model.postgres.Lsn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves unarchived WAL files in a retained directory, from which they are archived instead, because a standby removes them
+ * from {@code pg_wal}. Thread-safe.
+ */
+final class UnarchivedWalSaver {
+
+    private static final Logger log = LoggerFactory.getLogger(UnarchivedWalSaver.class);
+
+    /** Keeps a command line well below the limit of the operating system. */
+    private static final int FILES_PER_COMMAND = 1000;
+
+    /** A standby needs room for the first segments that it receives. */
+    private static final long RESERVED_BYTES = 32L << 20;
+
+    private final LocalServer local;
+    private final PostgresBinaries binaries;
+    private final DataDirectorySwap swap;
+    private final InstantSource clock;
+    private final Lock lock = new ReentrantLock();
+
+    UnarchivedWalSaver(LocalServer local, PostgresBinaries binaries, DataDirectorySwap swap, InstantSource clock) {
+        this.local = local;
+        this.binaries = binaries;
+        this.swap = swap;
+        this.clock = clock;
+    }
+
+    /** Copies the files, and marks the originals as archived. The server may be running. */
+    void copy(List<String> files) throws PostgresException, InterruptedException {
+        save(files, List.of());
+    }
+
+    /**
+     * Like {@link #copy}, for a stopped server. If the copies do not fit, the segments that recovery does not need are
+     * moved instead, which needs no space on the same file system.
+     */
+    void copyOrMove(List<String> files) throws PostgresException, InterruptedException {
+        try {
+            copy(files);
+        } catch (PostgresException e) {
+            Lsn redo = ControlFile.readCheckpoint(local.dataDirectory().path()).redo();
+            List<String> movable = files.stream()
+                    .filter(file -> WalDirectory.isSegmentBefore(file, redo, size(file)))
+                    .toList();
+            if (movable.isEmpty()) {
+                throw e;
+            }
+            log.warn("Moving unarchived WAL out of pg_wal, because it cannot be copied: {}", e.getMessage());
+            save(files.stream().filter(file -> !movable.contains(file)).toList(), movable);
+        }
+    }
+
+    /** A file is moved by a link, so that it stays in place until the retained directory is durable. */
+    private void save(List<String> copied, List<String> moved) throws PostgresException, InterruptedException {
+        Path data = local.dataDirectory().path();
+        Path staging = swap.walStagingDirectory();
+        List<String> files = new ArrayList<>(copied);
+        files.addAll(moved);
+        lock.lockInterruptibly();
+        try {
+            FileTree.delete(staging);
+            swap.requireSpace(copied.stream().mapToLong(this::size).sum() + RESERVED_BYTES);
+            binaries.createDirectory(staging);
+            DurableFile.writeOwnedBy(staging, staging.resolve(DataDirectorySwap.UNARCHIVED_WAL_MARKER), "");
+            runCp("--reflink=auto", copied, "pg_wal/%s");
+            runCp("--link", moved, "pg_wal/%s");
+            runCp("--reflink=auto", files, "pg_wal/archive_status/%s.ready");
+            // Commits may wait for this node, so only these files are flushed, and not the whole file system.
+            binaries.runSystemCommand(
+                    List.of("find", staging.toString(), "-exec", "sync", "{}", "+"),
+                    local.timeouts().copy());
+            // A segment that the server has recycled in the meantime may have been overwritten while it was copied.
+            if (!files.stream().map(this::walFile).allMatch(Files::exists)) {
+                throw new PostgresException("The server removed unarchived WAL while it was being saved");
+            }
+            log.info("Saved {} unarchived WAL files in {}", files.size(), swap.retain(staging, clock.instant()));
+            for (String file : moved) {
+                DurableFile.delete(walFile(file)); // The server would overwrite both links when it recycles the file.
+            }
+            for (String file : files) {
+                LeftoverWalArchiver.markArchived(data, file);
+            }
+        } catch (IOException e) {
+            throw new PostgresException("Cannot save WAL in " + staging + ": " + e, e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void runCp(String option, List<String> files, String pathFormat)
+            throws PostgresException, InterruptedException {
+        for (int start = 0; start < files.size(); start += FILES_PER_COMMAND) {
+            List<String> command = new ArrayList<>(List.of(
+                    "cp", option, "--parents", "-t", swap.walStagingDirectory().toString()));
+            files.subList(start, Math.min(files.size(), start + FILES_PER_COMMAND))
+                    .forEach(file -> command.add(pathFormat.replace("%s", file)));
+            binaries.runIn(
+                    local.dataDirectory().path(), command, local.timeouts().copy());
+        }
+    }
+
+    private Path walFile(String name) {
+        return local.dataDirectory().path().resolve("pg_wal").resolve(name);
+    }
+
+    private long size(String name) {
+        return walFile(name).toFile().length();
+    }
+}

@@ -1,0 +1,534 @@
+package dev.holdfast.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.model.postgres.NodeProblem;
+import dev.holdfast.model.postgres.SlotName;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.testing.OptionalTools;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what former primaries and absent standbys keep, and how they catch up, after a change of primary. */
+@Tag("system")
+class RejoinOnPostgresIT {
+
+    private static final String PREPARED =
+            "SELECT coalesce(string_agg(gid, ' ' ORDER BY gid), '') FROM pg_prepared_xacts";
+
+    private static final String ROWS = "SELECT count(*) FROM orders";
+
+    private static final CommandAction STOP = new CommandAction.Fence(CommandAction.FenceMode.FAST);
+
+    private static final CommandAction CRASH = new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE);
+
+    private final List<AutoCloseable> resources = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private Path binDir;
+    private Path archive;
+    private long epoch = 1;
+    private long step;
+
+    @BeforeEach
+    void createArchive() throws IOException {
+        binDir = OptionalTools.postgresBinDir(18);
+        archive = Files.createDirectory(directory.resolve("archive"));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable resource : resources.reversed()) {
+            resource.close();
+        }
+    }
+
+    /** PostgreSQL 17.10 and 18.6 keep the state file that pg_rewind has copied, and then skip the transaction's WAL. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rewoundNodeKeepsPreparedTransactions(boolean inPlace) throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        Optional<AgentUnderTest> c = inPlace ? Optional.of(join(agent("db-3"), a)) : Optional.empty();
+        prepare(a, "before-checkpoint");
+        a.sql("CHECKPOINT");
+        prepare(a, "after-checkpoint");
+        prepare(a, "committed-only-here");
+        awaitReplay(b, a);
+        epoch++;
+        c.ifPresent(standby -> run(standby, new CommandAction.Detach()));
+        run(b, new CommandAction.Detach());
+        a.sql("COMMIT PREPARED 'committed-only-here'");
+        prepare(a, "diverged");
+        run(a, CRASH);
+        run(b, new CommandAction.Promote(SyncQuorum.NONE));
+        c.ifPresent(standby -> run(standby, b.followAction()));
+        prepare(b, "on-new-primary");
+
+        assertThat(run(a, b.followAction()).detail()).startsWith(inPlace ? "rewound in place" : "rewound to");
+        switchOver(b, a);
+
+        assertThat(a.sql(PREPARED)).isEqualTo("after-checkpoint before-checkpoint committed-only-here on-new-primary");
+        a.sql("COMMIT PREPARED 'after-checkpoint'");
+        assertThat(a.sql(ROWS + " WHERE name = 'after-checkpoint'")).isEqualTo("1");
+    }
+
+    /** A checkpoint writes the state files before it updates pg_control. */
+    @Test
+    void primaryKeepsPreparedTransactionAfterCrashDuringCheckpoint() throws Throwable {
+        AgentUnderTest a = create(agent("db-1"));
+        crashDuringCheckpoint(a, "acknowledged", () -> run(a, CRASH));
+
+        run(a, new CommandAction.Resume());
+
+        assertThat(a.sql(PREPARED)).isEqualTo("acknowledged");
+    }
+
+    @Test
+    void reportsPreparedTransactionThatPrimaryHasNotLoaded() throws Throwable {
+        AgentUnderTest a = create(agent("db-1"));
+        prepare(a, "acknowledged");
+        a.stopAgent();
+        crashDuringCheckpoint(a, "skipped", () -> pgCtl(a, "stop -m immediate"));
+        startWithoutAgent(a);
+        assertThat(a.sql(PREPARED)).isEqualTo("acknowledged");
+
+        a.start();
+
+        await().untilAsserted(() -> assertThat(problems(a)).contains("has not loaded prepared transaction"));
+        run(a, new CommandAction.Restart("load"));
+        assertThat(a.sql(PREPARED)).isEqualTo("acknowledged skipped");
+        await().untilAsserted(() -> assertThat(problems(a)).isEmpty());
+    }
+
+    /** Version 0.1.0 started rewound nodes in this state, and their servers keep running when the agent is upgraded. */
+    @Test
+    void restartsStandbyThatMayHaveSkippedPreparedTransaction() throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        a.sql("CHECKPOINT");
+        b.stopAgent();
+        pgCtl(b, "stop");
+        Path label = directory.resolve("backup_label");
+        try (var connection = a.connect();
+                var statement = connection.createStatement()) {
+            statement.execute("SELECT pg_backup_start('test', true)");
+            prepare(a, "during-backup");
+            a.sql("CHECKPOINT");
+            shell("mkdir saved; cp -a %1$s/*.conf %1$s/standby.signal %1$s/*.pgpass saved; rm -r %1$s;"
+                            .formatted(b.data())
+                    + " cp -a %2$s %1$s; rm -r %1$s/postmaster.pid %1$s/pg_replslot/*; cp -a saved/* %1$s"
+                            .formatted(b.data(), a.data()));
+            var result = statement.executeQuery("SELECT labelfile FROM pg_backup_stop(false)");
+            result.next();
+            Files.writeString(label, result.getString(1));
+        }
+        Files.move(label, b.data().resolve("backup_label"));
+        startWithoutAgent(b);
+        long first = b.postmaster();
+
+        b.start();
+
+        await().ignoreExceptions().until(() -> b.postmaster() != first && b.probe("/replica") == 200);
+        switchOver(a, b);
+        assertThat(b.sql(PREPARED)).isEqualTo("during-backup");
+    }
+
+    /** The standby cannot create a segment of the new timeline, and removes the old ones as soon as it can. */
+    @Test
+    void formerPrimaryWithFullWalVolumeKeepsUnarchivedWal() throws Exception {
+        TestPostgresBinaries.requireRoot();
+        AgentUnderTest a = create(archiving(agent("db-1")));
+        AgentUnderTest b = join(agent("db-2"), a);
+        run(a, STOP);
+        Path volume = mount("wal", "200m");
+        shell("cp -a %1$s/pg_wal/. wal; rm -r %1$s/pg_wal; ln -s %2$s %1$s/pg_wal".formatted(a.data(), volume));
+        run(a, new CommandAction.Resume());
+        Path closed = Files.createFile(archive.resolve("closed"));
+        List<String> waiting = writeSegments(a, 3);
+        awaitReplay(b, a);
+        switchOver(a, b);
+        shell("cat /dev/zero >wal/filler || true");
+
+        CommandResponse response = attempt(a, b.followAction());
+
+        assertThat(response.outcome()).as(response.detail()).isEqualTo(CommandOutcome.FAILED);
+        assertThat(response.detail()).contains("pg_wal is full");
+        assertThat(a.report().upstream()).isEmpty();
+        assertThat(problems(a)).contains("pg_wal is full");
+        Files.delete(closed);
+        awaitArchived(waiting);
+        Files.delete(volume.resolve("filler"));
+        run(a, b.followAction());
+        await().until(() -> a.report().retainedDirectories().isEmpty());
+    }
+
+    @Test
+    void savesUnarchivedWalBeforeStartEvenIfAgentThenStops() throws Exception {
+        AgentUnderTest a = create(archiving(agent("db-1")).with("holdfast.agent.retry-interval", "10m"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        Path closed = Files.createFile(archive.resolve("closed"));
+        List<String> waiting = writeSegments(a, 2);
+        switchOver(a, b);
+
+        run(a, b.followAction());
+        a.stopAgent();
+        writeSegments(b, 1);
+        await().until(() -> {
+            b.sql("CHECKPOINT");
+            awaitReplay(a, b);
+            a.sql("SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots");
+            a.sql("CHECKPOINT");
+            return !hasSegment(a, waiting.getFirst());
+        });
+        Files.delete(closed);
+        a.with("holdfast.agent.retry-interval", "200ms").start();
+
+        awaitArchived(waiting);
+    }
+
+    @Test
+    void movesUnarchivedWalIfCopyDoesNotFit() throws Exception {
+        TestPostgresBinaries.requireRoot();
+        Path volume = mount("db-1", "400m");
+        AgentUnderTest a = create(archiving(agent("db-1")));
+        AgentUnderTest b = join(agent("db-2"), a);
+        Path closed = Files.createFile(archive.resolve("closed"));
+        List<String> waiting = writeSegments(a, 5);
+        switchOver(a, b);
+        shell("fallocate -l %d db-1/filler".formatted(volume.toFile().getUsableSpace() - (60 << 20)));
+
+        run(a, b.followAction());
+
+        assertThat(hasSegment(a, waiting.getFirst())).isFalse();
+        Files.delete(closed);
+        awaitArchived(waiting);
+    }
+
+    @Test
+    void formerPrimaryStaysStoppedUntilItsWalIsSavedOrArchived() throws Exception {
+        AgentUnderTest a = create(archiving(agent("db-1")));
+        AgentUnderTest b = join(agent("db-2"), a);
+        Path closed = Files.createFile(archive.resolve("closed"));
+        List<String> waiting = writeSegments(a, 2);
+        switchOver(a, b);
+        TestPostgresBinaries.requireRoot();
+        mount("db-1/pgdata.wal", "1m"); // The staging directory cannot be replaced.
+
+        CommandResponse response = attempt(a, b.followAction());
+
+        assertThat(response.outcome()).isEqualTo(CommandOutcome.FAILED);
+        assertThat(response.detail()).contains("neither be saved nor archived");
+        assertThat(a.data().resolve("postmaster.pid")).doesNotExist();
+        Files.delete(closed);
+        run(a, b.followAction());
+        assertThat(waiting).allSatisfy(file -> assertThat(archive.resolve(file)).exists());
+    }
+
+    @Test
+    void absentStandbyStreamsWalFromBeforeAndAfterPromotions() throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        AgentUnderTest c = join(agent("db-3"), a);
+        await().untilAsserted(() -> assertThat(b.report().slots()).contains(SlotName.of(a.node), SlotName.of(c.node)));
+        run(c, STOP);
+        writeSegments(a, 2);
+        a.sql("CHECKPOINT");
+        awaitReplay(b, a);
+        b.sql("CHECKPOINT");
+        switchOver(a, b);
+        run(a, b.followAction());
+        writeSegments(b, 2);
+        b.sql("CHECKPOINT");
+        switchOver(b, a);
+        writeSegments(a, 1);
+        a.sql("CHECKPOINT");
+
+        assertThat(run(c, a.followAction()).detail()).isEqualTo("streaming from " + a.address());
+
+        awaitReplay(c, a);
+        assertThat(c.sql(ROWS)).isEqualTo("5");
+    }
+
+    @Test
+    void standbyRetainsNoWalForNodesThatHaveCaughtUpOrLeft() throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        a.sql("SELECT pg_create_physical_replication_slot('holdfast_db_9', true)");
+        String first = writeSegments(a, 2).getFirst();
+        await().until(() -> b.report().slots().contains("holdfast_db_9"));
+
+        run(a, new CommandAction.DropSlots(Set.of("holdfast_db_9")));
+
+        await().until(() -> {
+            a.sql("CHECKPOINT");
+            awaitReplay(b, a);
+            b.sql("CHECKPOINT");
+            return !hasSegment(b, first);
+        });
+        assertThat(b.report().slots()).containsExactly(SlotName.of(a.node));
+    }
+
+    /** The archive also has WAL that the first primary wrote after the fork, and a timeline that was abandoned. */
+    @Test
+    void standbyCatchesUpFromArchiveAcrossTimelines() throws Exception {
+        AgentUnderTest a = create(archiving(agent("db-1")));
+        AgentUnderTest b = join(archiving(agent("db-2")), a);
+        AgentUnderTest c = join(archiving(agent("db-3")), a);
+        run(c, STOP);
+        writeSegments(a, 2);
+        a.sql("INSERT INTO orders VALUES ('last before the fork')");
+        awaitReplay(b, a);
+        epoch++;
+        run(b, new CommandAction.Detach());
+        awaitArchived(writeSegments(a, 2));
+        run(a, CRASH);
+        run(b, new CommandAction.Promote(SyncQuorum.NONE));
+        String fork = writeSegments(b, 2).getFirst();
+        removeWal(b, fork);
+        Files.writeString(archive.resolve("00000003.history"), "1\t0/FF000000\tabandoned\n");
+        Path hidden = Files.move(archive.resolve(fork), directory.resolve(fork));
+
+        CommandResponse response = attempt(c, b.followAction());
+
+        assertThat(response.outcome()).as(response.detail()).isEqualTo(CommandOutcome.FAILED);
+        assertThat(response.detail()).contains(fork, "archive");
+        Files.move(hidden, archive.resolve(fork));
+        assertThat(run(c, b.followAction()).detail()).endsWith("after restoring WAL from the archive");
+        awaitReplay(c, b);
+        assertThat(c.sql(ROWS)).isEqualTo("5");
+        assertThat(c.sql("SHOW restore_command")).isEmpty();
+        assertThat(problems(c)).isEmpty();
+    }
+
+    @Test
+    void followFailsAndNamesSegmentThatNoArchiveHas() throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        AgentUnderTest c = join(agent("db-3"), a);
+        run(c, STOP);
+        switchOver(a, b);
+        removeWal(b, writeSegments(b, 2).getFirst());
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            CommandResponse response = attempt(c, b.followAction());
+            assertThat(response.outcome()).as(response.detail()).isEqualTo(CommandOutcome.FAILED);
+            assertThat(response.detail()).contains("has removed WAL segment", "no archive", "Reinitialize");
+        }
+
+        assertThat(problems(c)).contains("has removed WAL segment");
+        assertThat(c.probe("/replica")).isEqualTo(503);
+        run(c, new CommandAction.Reinitialize(b.node, b.address(), Optional.empty()));
+        assertThat(problems(c)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void formerPrimaryRejoinsAfterUpstreamHasRemovedWalSinceFork(boolean archived) throws Exception {
+        AgentUnderTest a = create(archived ? archiving(agent("db-1")) : agent("db-1"));
+        AgentUnderTest b = join(archived ? archiving(agent("db-2")) : agent("db-2"), a);
+        a.sql("ALTER SYSTEM SET wal_keep_size = '1GB'");
+        epoch++;
+        run(b, new CommandAction.Detach());
+        a.sql("INSERT INTO orders VALUES ('diverged')");
+        run(a, CRASH);
+        run(b, new CommandAction.Promote(SyncQuorum.NONE));
+        removeWal(b, writeSegments(b, 3).get(1));
+
+        assertThat(run(a, b.followAction()).detail()).startsWith(archived ? "rewound" : "cloned");
+
+        awaitReplay(a, b);
+        assertThat(a.sql(ROWS)).isEqualTo("3");
+    }
+
+    @Test
+    void vacuumRemovesRowsWhileStandbyStaysAway() throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2").with("holdfast.agent.postgres.parameters.hot_standby_feedback", "on"), a);
+        await().until(() ->
+                a.sql("SELECT count(xmin) FROM pg_replication_slots").equals("1"));
+        run(b, CRASH);
+        a.sql("INSERT INTO orders SELECT generate_series(1, 5000)");
+        a.sql("DELETE FROM orders");
+        writeSegments(a, 1);
+        a.sql("DELETE FROM orders");
+
+        await().pollInterval(Duration.ofSeconds(2)).until(() -> {
+            a.sql("VACUUM orders");
+            return a.sql("SELECT pg_relation_size('orders')").equals("0");
+        });
+
+        a.sql("CHECKPOINT");
+        assertThat(run(b, a.followAction()).detail()).isEqualTo("streaming from " + a.address());
+        assertThat(a.report().exposure().drift()).isEmpty();
+    }
+
+    /** Without {@code wal_keep_size}, a few segments stand for a long absence. */
+    private AgentUnderTest agent(String node) throws IOException {
+        return new AgentUnderTest(node, directory, binDir)
+                .with("holdfast.agent.retry-interval", "200ms")
+                .with("holdfast.agent.postgres.stream-timeout", "15s")
+                .with("holdfast.agent.postgres.stop-timeout", "30s")
+                .with("holdfast.agent.postgres.parameters.wal_keep_size", "0")
+                .with("holdfast.agent.postgres.parameters.wal_recycle", "off")
+                .with("holdfast.agent.postgres.parameters.max_prepared_transactions", "10");
+    }
+
+    /** The archive rejects files while the file {@code closed} exists. */
+    private AgentUnderTest archiving(AgentUnderTest agent) {
+        return agent.with(
+                        "holdfast.agent.postgres.archive-command",
+                        "test ! -e @/closed && cp %p @/%f.$$ && mv @/%f.$$ @/%f".replace("@", archive.toString()))
+                .with("holdfast.agent.postgres.restore-command", "cp " + archive + "/%f %p");
+    }
+
+    private AgentUnderTest create(AgentUnderTest agent) throws SQLException {
+        resources.add(agent);
+        run(agent.start(), new CommandAction.Create());
+        agent.sql("CREATE TABLE orders (name text)");
+        return agent;
+    }
+
+    private AgentUnderTest join(AgentUnderTest agent, AgentUnderTest primary) {
+        resources.add(agent);
+        run(agent.start(), primary.followAction());
+        return agent;
+    }
+
+    private CommandResponse run(AgentUnderTest agent, CommandAction action) {
+        CommandResponse response = attempt(agent, action);
+        assertThat(response.outcome()).as(response.detail()).isEqualTo(CommandOutcome.DONE);
+        return response;
+    }
+
+    private CommandResponse attempt(AgentUnderTest agent, CommandAction action) {
+        var command = agent.command(epoch, ++step, action);
+        return await().pollDelay(Duration.ZERO)
+                .until(
+                        () -> agent.api().execute(command),
+                        response -> response.outcome() != CommandOutcome.IN_PROGRESS);
+    }
+
+    private void switchOver(AgentUnderTest from, AgentUnderTest to) {
+        epoch++;
+        run(from, STOP);
+        run(to, new CommandAction.Detach());
+        run(to, new CommandAction.Promote(SyncQuorum.NONE));
+    }
+
+    /** Commits another transaction first, because the fault spares the first transaction after a checkpoint. */
+    private static void prepare(AgentUnderTest primary, String name) throws SQLException {
+        primary.sql("SELECT pg_current_xact_id()");
+        primary.sql("BEGIN; INSERT INTO orders VALUES ('%1$s'); PREPARE TRANSACTION '%1$s'".formatted(name));
+    }
+
+    private static void crashDuringCheckpoint(AgentUnderTest primary, String prepared, ThrowingRunnable crash)
+            throws Throwable {
+        primary.sql("CHECKPOINT");
+        Path control = primary.data().resolve("global/pg_control");
+        byte[] before = Files.readAllBytes(control);
+        prepare(primary, prepared);
+        primary.sql("CHECKPOINT");
+        crash.run();
+        Files.write(control, before);
+    }
+
+    /** Starts the server as an earlier version of the agent did, which left no record of a check. */
+    private void startWithoutAgent(AgentUnderTest node) throws Exception {
+        Files.deleteIfExists(node.data().resolve("pgsql_tmp.holdfast.twophase"));
+        pgCtl(node, "start -l " + node.directory.resolve("manual.log") + " -o '-p " + node.port + "'");
+    }
+
+    private void pgCtl(AgentUnderTest node, String arguments) throws Exception {
+        shell(String.join(" ", TestPostgresBinaries.unprivilegedPrefix()) + " " + binDir.resolve("pg_ctl") + " -D "
+                + node.data() + " " + arguments);
+    }
+
+    /** Completes segments that have one row each, and returns their names. */
+    private static List<String> writeSegments(AgentUnderTest primary, int count) throws SQLException {
+        List<String> names = new ArrayList<>();
+        while (names.size() < count) {
+            primary.sql("INSERT INTO orders VALUES ('row')");
+            names.add(primary.sql("SELECT pg_walfile_name(pg_switch_wal() - 1)"));
+        }
+        primary.sql("CREATE TABLE filler (); DROP TABLE filler");
+        return names;
+    }
+
+    /** Makes the primary remove the segment, as it does when slots exceed {@code max_slot_wal_keep_size}. */
+    private static void removeWal(AgentUnderTest primary, String segment) {
+        await().until(() -> {
+            primary.sql("SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots WHERE NOT active");
+            primary.sql("CHECKPOINT");
+            return !hasSegment(primary, segment);
+        });
+    }
+
+    private static boolean hasSegment(AgentUnderTest node, String segment) {
+        return Files.exists(node.data().resolve("pg_wal").resolve(segment));
+    }
+
+    private static void awaitReplay(AgentUnderTest standby, AgentUnderTest primary) throws SQLException {
+        String replayed = "SELECT pg_last_wal_replay_lsn() >= '" + primary.sql("SELECT pg_current_wal_lsn()") + "'";
+        await().until(() -> standby.sql(replayed).equals("t"));
+    }
+
+    private void awaitArchived(List<String> files) {
+        await().untilAsserted(() -> {
+            try (Stream<Path> archived = Files.list(archive)) {
+                assertThat(archived.map(file -> String.valueOf(file.getFileName())))
+                        .containsAll(files);
+            }
+        });
+    }
+
+    private static String problems(AgentUnderTest agent) {
+        return agent.report().exposure().conditions().problems().stream()
+                .map(NodeProblem::description)
+                .collect(Collectors.joining("; "));
+    }
+
+    private Path mount(String name, String size) throws Exception {
+        shell("mkdir -p %1$s; mount -t tmpfs -o mode=700,size=%2$s tmpfs %1$s".formatted(name, size));
+        resources.addFirst(() -> shell("umount --lazy " + name));
+        return directory.resolve(name);
+    }
+
+    private void shell(String script) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder("sh", "-ec", script)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofMillis(250));
+    }
+}
