@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides whether one cluster can be upgraded to another. Has no side effects. */
 final class Preflight {
@@ -53,6 +54,8 @@ final class Preflight {
         preflight.checkDatabases();
         preflight.checkRoles();
         preflight.checkParameters();
+        preflight.checkScheduler();
+        preflight.checkBuiltIns();
         preflight.checkDiskSpace();
         preflight.checkDeclarations();
         return new Result(List.copyOf(preflight.obstacles), List.copyOf(preflight.warnings));
@@ -123,11 +126,12 @@ final class Preflight {
             rejectIf(
                     original == null,
                     "target-not-empty",
-                    subject + " does not exist on the source. Remove its declaration and drop it.");
+                    subject
+                            + " does not exist on the source. Use a new cluster, or remove the database if its data is not needed.");
             rejectIf(
                     !existing.empty(),
                     "target-not-empty",
-                    subject + " is not empty. Drop its objects, or create the cluster again.");
+                    subject + " is not empty. Use a new cluster, or drop its objects if they are not needed.");
             if (original != null
                     && !original.locale().equals(existing.locale())
                     && !(original.empty() && original.name().equals("postgres"))) {
@@ -148,13 +152,100 @@ final class Preflight {
         rejectIf(
                 available == null,
                 "extensions",
-                "%s is not available on cluster %s. Install it on all nodes, or drop it."
-                        .formatted(subject, target.id()));
+                "%s is not available on cluster %s. Install it on all nodes.".formatted(subject, target.id()));
+        if (available != null && extension.hasTables() && !available.equals(extension.version())) {
+            checkExtensionTables(subject, extension, available);
+        }
         rejectIf(
-                available != null && extension.hasTables() && !available.equals(extension.version()),
+                preloadedLibraries(source).contains(extension.name())
+                        && !preloadedLibraries(target).contains(extension.name()),
                 "extensions",
-                "%s has tables, so it needs the same version on both clusters (got %s and %s). Run ALTER EXTENSION ... UPDATE on the source."
-                        .formatted(subject, extension.version(), available));
+                "%s is preloaded only on the source. Add it to shared_preload_libraries of cluster %s."
+                        .formatted(subject, target.id()));
+    }
+
+    /** Returns the source's extensions whose tables may be different in the version that the target would create. */
+    static Set<String> extensionsToProbe(ServerInventory source, ServerInventory target) {
+        Set<String> names = new TreeSet<>();
+        for (Database database : source.databases()) {
+            for (Extension extension : database.extensions()) {
+                String available = target.availableExtensions().get(extension.name());
+                if (!extension.columns().isEmpty() && available != null && !available.equals(extension.version())) {
+                    names.add(extension.name());
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Rows are replicated in both directions, so neither version may have a column that the other lacks. */
+    private void checkExtensionTables(String subject, Extension extension, String available) {
+        List<String> columns = target.server().probedExtensions().get(extension.name());
+        if (extension.columns().equals(columns)) {
+            return;
+        }
+        String reason = "its tables could not be compared";
+        if (columns != null) {
+            Set<String> different = new TreeSet<>(columns);
+            different.addAll(extension.columns());
+            different.removeIf(
+                    column -> columns.contains(column) && extension.columns().contains(column));
+            reason = "its tables differ in the columns " + different;
+        }
+        obstacles.add(new UpgradeObstacle(
+                "extensions",
+                ("%s has version %s, and would get version %s, but %s. Run ALTER EXTENSION ... UPDATE on the source, or"
+                                + " install the source's version on cluster %s.")
+                        .formatted(subject, extension.version(), available, reason, target.id())));
+    }
+
+    private static List<String> preloadedLibraries(Side side) {
+        return List.of(parameter(side, "shared_preload_libraries", "").split("[,\\s\"/]+", -1));
+    }
+
+    private static String parameter(Side side, String name, String defaultValue) {
+        ServerInventory.Parameter parameter = side.server().parameters().get(name);
+        return parameter == null ? defaultValue : parameter.value();
+    }
+
+    private void checkBuiltIns() {
+        Set<String> available = target.server().builtIns();
+        new TreeMap<>(source.server().usedBuiltIns())
+                .forEach((name, objects) -> rejectIf(
+                        !available.isEmpty() && !available.contains(name),
+                        "removed-features",
+                        "PostgreSQL %d no longer has the %s, which is used by %s. Remove that use."
+                                .formatted(
+                                        target.server().majorVersion(),
+                                        name,
+                                        String.join(", ", new TreeSet<>(objects)))));
+    }
+
+    /** A job of pg_cron stores the port of the server that scheduled it, which only background workers ignore. */
+    private void checkScheduler() {
+        if (source.server().databases().stream()
+                .flatMap(database -> database.extensions().stream())
+                .noneMatch(extension -> extension.name().equals("pg_cron"))) {
+            return;
+        }
+        String database = parameter(source, "cron.database_name", "postgres");
+        rejectIf(
+                !database.equals(parameter(target, "cron.database_name", "postgres")),
+                "scheduler",
+                "Cluster %s must declare cron.database_name = %s, as on the source.".formatted(target.id(), database));
+        boolean usesPorts = Stream.of(source, target)
+                .anyMatch(side ->
+                        !parameter(side, "cron.use_background_workers", "off").matches("(?i)on|true|yes|1"));
+        rejectIf(
+                usesPorts
+                        && source.server().port().isPresent()
+                        && target.server().port().isPresent()
+                        && !source.server().port().equals(target.server().port()),
+                "scheduler",
+                ("The jobs of pg_cron connect to the port on which they were scheduled, and the servers of cluster %s"
+                                + " listen on another one. Give them the source's port, or declare"
+                                + " cron.use_background_workers = on for both clusters.")
+                        .formatted(target.id()));
     }
 
     /** The upgrade copies the source's roles, and a different declaration would change them back. */
@@ -165,7 +256,7 @@ final class Preflight {
         rejectIf(
                 !extra.isEmpty(),
                 "roles",
-                "The roles %s of cluster %s do not exist on the source. Create them there, or remove them."
+                "The roles %s of cluster %s do not exist on the source. Remove them until the upgrade has ended."
                         .formatted(extra, target.id()));
         target.spec()
                 .roles()

@@ -25,6 +25,7 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.springframework.web.client.RestClientException;
@@ -58,10 +59,13 @@ final class UpgradeAgents {
      * @throws ProblemException with {@code cluster-not-ready} if either cannot be inspected
      */
     Preflight.Result preflight(ClusterId source, ClusterId target) {
-        return Preflight.check(inspect(source), inspect(target));
+        Preflight.Side from = inspect(source, Optional.empty());
+        Preflight.Side to = inspect(target, Optional.empty());
+        Set<String> probed = Preflight.extensionsToProbe(from.server(), to.server());
+        return Preflight.check(from, probed.isEmpty() ? to : inspect(target, Optional.of(probed)));
     }
 
-    private Preflight.Side inspect(ClusterId id) {
+    private Preflight.Side inspect(ClusterId id, Optional<Set<String>> probedExtensions) {
         ClusterSnapshot cluster = store.read(view -> FailoverCommands.requirePostgresCluster(view, id));
         Node primary = BackupOperations.primaryNode(cluster)
                 .orElseThrow(() ->
@@ -73,7 +77,7 @@ final class UpgradeAgents {
             spec.roles().forEach((name, role) -> roles.put(name, secrets.resolve(role)));
             ServerInventory server = inspectors
                     .apply(primary.failover().agent().orElseThrow())
-                    .inspect(new InventoryRequest(id, primary.id()));
+                    .inspect(new InventoryRequest(id, primary.id(), probedExtensions));
             return new Preflight.Side(id, spec.withRoles(roles), cluster.nodes().size(), server);
         } catch (SecretFileException e) {
             throw new ProblemException(

@@ -16,6 +16,7 @@ import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PreflightTest {
 
     private static final long GB = 1L << 30;
+    private static final List<String> COLUMNS = List.of("spatial_ref_sys.srid int4 NOT NULL");
     private static final Database SHOP =
-            new Database("shop", "C", 2 * GB, false, List.of(new Extension("postgis", "3.5", true)));
+            new Database("shop", "C", 2 * GB, false, List.of(new Extension("postgis", "3.5", true, COLUMNS)));
     private static final Database EMPTY_SHOP = new Database("shop", "C", 0, true, List.of());
 
     private static final ServerInventory SOURCE = new ServerInventory(
@@ -39,7 +41,11 @@ class PreflightTest {
             List.of(),
             new Capacity(true, 3, 3, 2, 3 * GB),
             List.of(),
-            List.of());
+            List.of(),
+            Map.of(),
+            Optional.of(5432),
+            Set.of("parameter work_mem"),
+            Map.of("parameter work_mem", Set.of("function report() in database shop")));
     private static final ServerInventory TARGET = SOURCE.withMajorVersion(18).withDatabases(List.of(EMPTY_SHOP));
 
     private static final String ROLE = "'roles': {'shop': {'password': 'SECRET'}}";
@@ -97,6 +103,8 @@ class PreflightTest {
                         ROLE,
                         TARGET.withAvailableExtensions(Map.of("postgis", "3.6")),
                         "extensions"),
+                argumentSet(
+                        "removed parameter", ROLE, TARGET.withBuiltIns(Set.of("parameter jit")), "removed-features"),
                 argumentSet("other role", ROLE, TARGET.withRoles(Set.of("extra")), "roles"),
                 argumentSet("other password", ROLE.replace("SECRET", "SECRET2"), TARGET, "roles"),
                 argumentSet("other owner", "'databases': {'shop': {'owner': 'shop'}}", TARGET, "roles"),
@@ -115,6 +123,58 @@ class PreflightTest {
             assertThat(obstacle.type()).isEqualTo(type);
             assertThat(obstacle.message()).doesNotContain("SECRET");
         });
+    }
+
+    @Test
+    void acceptsAnotherVersionOfAnExtensionOnlyWithTheSameColumns() {
+        ServerInventory newer = TARGET.withAvailableExtensions(Map.of("postgis", "3.6"));
+        List<String> more = List.of(COLUMNS.getFirst(), "spatial_ref_sys.wkt text");
+
+        assertThat(Preflight.extensionsToProbe(SOURCE, TARGET)).isEmpty();
+        assertThat(Preflight.extensionsToProbe(SOURCE, newer)).containsExactly("postgis");
+        assertThat(check(ROLE, newer.withProbedExtensions(Map.of("postgis", COLUMNS)))
+                        .obstacles())
+                .isEmpty();
+        assertThat(check(ROLE, newer.withProbedExtensions(Map.of("postgis", more)))
+                        .obstacles())
+                .singleElement()
+                .satisfies(obstacle -> assertThat(obstacle.message()).contains("[spatial_ref_sys.wkt text]"));
+    }
+
+    @Test
+    void requiresThatTheJobsOfPgCronCanRunOnTheTarget() {
+        Parameter preloaded = new Parameter("auto_explain, pg_cron", true);
+        ServerInventory source = SOURCE.withDatabases(List.of(
+                        new Database("shop", "C", 0, false, List.of(new Extension("pg_cron", "1.6", true, COLUMNS)))))
+                .withAvailableExtensions(Map.of("pg_cron", "1.6"))
+                .withParameters(Map.of("shared_preload_libraries", preloaded));
+        ServerInventory target = source.withDatabases(List.of(EMPTY_SHOP));
+        ServerInventory otherPort = target.withPort(Optional.of(5433));
+        Map<String, Parameter> workers =
+                Map.of("shared_preload_libraries", preloaded, "cron.use_background_workers", new Parameter("on", true));
+
+        assertThat(obstacleTypes(source, target)).isEmpty();
+        assertThat(obstacleTypes(source, otherPort)).containsExactly("scheduler");
+        assertThat(obstacleTypes(source.withParameters(workers), otherPort.withParameters(workers)))
+                .isEmpty();
+        assertThat(obstacleTypes(
+                        source,
+                        target.withParameters(Map.of("shared_preload_libraries", new Parameter("auto_explain", true)))))
+                .containsExactly("extensions");
+        assertThat(obstacleTypes(
+                        source,
+                        target.withParameters(Map.of(
+                                "shared_preload_libraries",
+                                preloaded,
+                                "cron.database_name",
+                                new Parameter("shop", true)))))
+                .containsExactly("scheduler");
+    }
+
+    private static List<String> obstacleTypes(ServerInventory source, ServerInventory target) {
+        return Preflight.check(side("db", ROLE, source), side("db18", ROLE, target)).obstacles().stream()
+                .map(UpgradeObstacle::type)
+                .toList();
     }
 
     @Test

@@ -63,11 +63,20 @@ final class Guards {
                     JOIN n ON n.oid = typnamespace
             ) AS definitions (definition)""".formatted(Catalog.USER_RELATIONS);
 
-    /** Ends the sessions of applications, and selects them. A running backup and Holdfast's own roles are spared. */
+    /** Ends the sessions of applications and jobs, and selects them. A running backup and Holdfast's roles are spared. */
     private static final String TERMINATE_CLIENTS = """
             SELECT pid, pg_terminate_backend(pid) FROM pg_stat_activity
-            WHERE datname = current_database() AND backend_type = 'client backend' AND usename !~ '^holdfast_'
+            WHERE datname = current_database() AND backend_type IN ('client backend', 'pg_cron') AND usename !~ '^holdfast_'
                 AND application_name !~ '^(holdfast-agent|pgBackRest)'""";
+
+    /**
+     * The scheduler of pg_cron writes to its table of runs whenever it starts, so it cannot start in a fenced database.
+     * Unlike a parameter, that holds on every node that may become the primary. It may be waiting for the lock on the
+     * fence, so nothing must wait for its end.
+     */
+    private static final String STOP_SCHEDULER = """
+            SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+            WHERE datname = current_database() AND backend_type = 'pg_cron launcher'""";
 
     private static final String SCHEMA = "schema";
     private static final String GENERATION = "generation";
@@ -101,6 +110,22 @@ final class Guards {
         session.execute(
                 "INSERT INTO holdfast_upgrade.local_state VALUES ('%s', '0'), ('%s', (%s)) ON CONFLICT DO NOTHING"
                         .formatted(GENERATION, SCHEMA, FINGERPRINT));
+        if (hasFunction("record_baseline")) {
+            session.execute("SELECT holdfast_upgrade.record_baseline()");
+        }
+    }
+
+    /** The guards of an upgrade that version 0.1 has started lack some functions. */
+    private boolean hasFunction(String name) throws SQLException {
+        return session.value("SELECT to_regproc(?)", NAME + "." + name).isPresent();
+    }
+
+    /** A statement that repeats a definition can change the fingerprint. The complete check is slower. */
+    private boolean hasSameDefinitions() throws SQLException {
+        return session.value(FINGERPRINT).equals(state(SCHEMA))
+                || (hasFunction("has_same_definitions")
+                        && session.value("SELECT 1 WHERE holdfast_upgrade.has_same_definitions()")
+                                .isPresent());
     }
 
     /** Adds the trigger to every table and publishes it, without ever waiting long for a lock. */
@@ -137,8 +162,7 @@ final class Guards {
 
     /** Checks that the schema is the one that was copied, and that every table is guarded and published. */
     void requireIntact(String database, String side) throws SQLException, UpgradeInvalidatedException {
-        if (!session.value(FINGERPRINT).equals(state(SCHEMA))
-                || !session.rows(UNGUARDED).isEmpty()) {
+        if (!hasSameDefinitions() || !session.rows(UNGUARDED).isEmpty()) {
             throw new UpgradeInvalidatedException(
                     "The schema of database " + database + " was changed on the " + side
                             + " by a command that bypassed the event triggers, such as REASSIGN OWNED. Logical replication does not carry such changes");
@@ -198,6 +222,7 @@ final class Guards {
         }
         // The clients that wait for the lock reconnect and are held, instead of getting an error from the trigger.
         terminateClients();
+        session.execute(STOP_SCHEDULER);
         session.execute("CREATE OR REPLACE VIEW holdfast_upgrade.fence AS SELECT true AS fenced");
         commitDurably();
     }

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Finds what logical replication would lose or fail on (PostgreSQL manual, "Logical Replication: Restrictions"). */
+/**
+ * Finds what logical replication would lose or fail on (PostgreSQL manual, "Logical Replication: Restrictions"). A remedy
+ * must not give anyone more access, and names its cost.
+ */
 final class Obstacles {
 
     /**
@@ -24,26 +27,43 @@ final class Obstacles {
     private static final String HAS_PRIMARY_KEY =
             "EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate AND indisvalid)";
 
+    /** Matches the functions whose results are positions in the history of one server. */
+    static final String SERVER_FUNCTIONS = "txid_current|pg_current_(xact_id|snapshot|wal_)";
+
+    /** Selects the columns that contain one of the types in the placeholder, also in domains, arrays and rows. */
+    private static final String COLUMNS_OF_TYPES = """
+            WITH RECURSIVE parts (whole, part) AS MATERIALIZED (
+                SELECT oid, typbasetype FROM pg_type WHERE typbasetype <> 0
+                UNION ALL SELECT typarray, oid FROM pg_type WHERE typarray <> 0
+                UNION ALL SELECT unnest(ARRAY[rngtypid, rngmultitypid]), rngsubtype FROM pg_range
+                UNION ALL SELECT reltype, atttypid FROM pg_attribute JOIN pg_class AS c ON c.oid = attrelid WHERE attnum > 0 AND reltype <> 0),
+            types (type) AS (SELECT unnest('{%%s}'::regtype[])::oid UNION SELECT whole FROM types JOIN parts ON part = type)
+            SELECT format('%%%%s.%%%%I', c.oid::regclass, attname) FROM %s AS c JOIN pg_attribute ON attrelid = c.oid
+                LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
+            WHERE relkind = 'r' AND attnum > 0 AND (atttypid IN (SELECT type FROM types) OR %%s)""".formatted(Catalog.USER_RELATIONS);
+
     private static final Rule LARGE_OBJECTS = new Rule(
             "large-objects",
             "SELECT count(*) FROM pg_largeobject_metadata HAVING count(*) > 0",
-            "large objects (%s) are not replicated. Convert them to bytea and unlink them, " + OFFLINE);
+            "large objects (%s) are not replicated. Change the application to keep them in bytea columns, " + OFFLINE);
 
     private static final Rule LOGICAL_SLOTS = new Rule(
             "logical-slots",
             "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary AND NOT starts_with(slot_name, '"
                     + UpgradeNames.SLOT_PREFIX + "')",
-            "the logical replication slots %s cannot be moved. Stop their consumers and drop them, and create them again"
-                    + " after the cutover; " + OFFLINE);
+            "the logical replication slots %s cannot be moved. Drop them only if their consumers can start again from a"
+                    + " new snapshot after the upgrade, because the changes in between are not delivered; " + OFFLINE);
 
     private static final Rule SUBSCRIPTIONS = new Rule(
             "subscriptions",
             "SELECT subname FROM pg_subscription WHERE subname <> '" + UpgradeNames.NAME + "'",
-            "the subscriptions %s cannot be moved or fenced. Drop them and create them again after the upgrade, "
+            "the subscriptions %s cannot be moved or fenced. Drop them only if their tables can be copied again after"
+                    + " the upgrade, because the changes in between are not delivered; "
                     + OFFLINE);
 
     private static final String REPLICA_ROLE_MESSAGE =
-            "the roles %s have or may set session_replication_role, and so could bypass the fence. Take that away until the upgrade has ended";
+            "the roles %s have or may set session_replication_role, and so could bypass the fence. Take that away until the upgrade has ended,"
+                    + " if their writes may fire triggers and check foreign keys; " + OFFLINE;
 
     /** Needs PostgreSQL 15. */
     private static final Rule REPLICA_ROLE_GRANTS = new Rule(
@@ -59,7 +79,7 @@ final class Obstacles {
                             + HAS_PRIMARY_KEY
                             + " ELSE NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisreplident AND indisvalid) END",
                     "%s: no replica identity, so UPDATE and DELETE would fail once published. Add a primary key that is"
-                            + " not deferrable, or run ALTER TABLE ... REPLICA IDENTITY FULL"),
+                            + " not deferrable, or run ALTER TABLE ... REPLICA IDENTITY FULL, which writes whole old rows to the WAL"),
             new Rule(
                     "generated-columns",
                     TABLES + """
@@ -71,24 +91,43 @@ final class Obstacles {
             new Rule(
                     "unlogged-tables",
                     TABLES + "relpersistence = 'u' AND relkind IN ('r', 'S')",
-                    "%s: unlogged, and therefore not replicated. Run ALTER TABLE ... SET LOGGED, " + OFFLINE),
+                    "%s: unlogged, and therefore not replicated. Run ALTER TABLE ... SET LOGGED, which locks and rewrites the table, "
+                            + OFFLINE),
             LARGE_OBJECTS,
             new Rule(
+                    "transaction-ids",
+                    COLUMNS_OF_TYPES.formatted(
+                            "xid, xid8, pg_snapshot, txid_snapshot",
+                            "pg_get_expr(adbin, adrelid) ~ '" + SERVER_FUNCTIONS + "'"),
+                    "the columns %s store positions in this server's history, such as transaction IDs. The other cluster"
+                            + " has its own counters, so readers of an outbox or event store would skip rows. Upgrade offline"
+                            + " with pg_upgrade, which keeps the counters"),
+            new Rule(
+                    "server-values",
+                    COLUMNS_OF_TYPES.formatted("oid, tid, cid, pg_lsn, regproc, regoper", "false"),
+                    "the columns %s store OIDs, row locations, WAL positions or ambiguous names, which mean something"
+                            + " else on another cluster. Refer to objects with regclass, regtype, regprocedure or regoperator,"
+                            + " and store the values of other servers as text; " + OFFLINE),
+            new Rule(
                     "replica-triggers",
-                    "SELECT tgname || ' on ' || tgrelid::regclass FROM pg_trigger WHERE tgenabled IN ('A', 'R')",
-                    "the triggers %s would fire again on the subscriber. Run ALTER TABLE ... ENABLE TRIGGER for them"),
+                    """
+                    SELECT tgname || ' on ' || tgrelid::regclass FROM pg_trigger WHERE tgenabled = 'A'
+                    UNION ALL SELECT evtname FROM pg_event_trigger WHERE evtenabled = 'A'""",
+                    "the ALWAYS triggers %s would fire again on the subscriber. Make them ordinary triggers with ENABLE"
+                            + " until the upgrade has ended. They then still fire for everyone except a superuser who sets"
+                            + " session_replication_role; " + OFFLINE),
+            new Rule(
+                    "replica-triggers",
+                    """
+                    SELECT tgname || ' on ' || tgrelid::regclass FROM pg_trigger WHERE tgenabled = 'R'
+                    UNION ALL SELECT evtname FROM pg_event_trigger WHERE evtenabled = 'R'""",
+                    "the REPLICA triggers %s would fire only on the subscriber. Applications do not fire them, so disable"
+                            + " them until the upgrade has ended"),
             new Rule(
                     "replica-role",
-                    """
-   SELECT oid::regprocedure::text FROM pg_proc WHERE 'session_replication_role=replica' = ANY (proconfig)""",
-                    "the functions %s set session_replication_role, and so would bypass the fence. Reset that, "
-                            + OFFLINE),
-            new Rule(
-                    "row-security",
-                    TABLES + "relkind = 'r' AND relrowsecurity AND relforcerowsecurity"
-                            + " AND relowner NOT IN (SELECT oid FROM pg_roles WHERE rolsuper OR rolbypassrls)",
-                    "%s: row-level security is forced on the owner, as whom PostgreSQL 16 and later apply changes. Give the"
-                            + " owner BYPASSRLS, " + OFFLINE),
+                    "SELECT oid::regprocedure::text FROM pg_proc WHERE proconfig::text ~* 'session_replication_role=replica'",
+                    "the functions %s set session_replication_role, and so would bypass the fence. Reset that if their"
+                            + " writes may fire triggers and check foreign keys; " + OFFLINE),
             new Rule(
                     "extensions",
                     "SELECT extname FROM pg_extension WHERE extname IN ('timescaledb', 'citus', 'pglogical')",
@@ -100,18 +139,25 @@ final class Obstacles {
             new Rule(
                     "prepared-transactions",
                     "SELECT quote_literal(gid) FROM pg_prepared_xacts WHERE prepared < now() - interval '1 second'",
-                    "the prepared transactions %s would block the upgrade. Run COMMIT PREPARED or ROLLBACK PREPARED"),
+                    "the prepared transactions %s would block the upgrade. Let their transaction manager"
+                            + " resolve them. Ending one by hand can contradict the other participants"),
             new Rule("replica-role", """
    SELECT DISTINCT coalesce(pg_get_userbyid(nullif(setrole, 0)), 'PUBLIC') FROM pg_db_role_setting
-   WHERE 'session_replication_role=replica' = ANY (setconfig)""", REPLICA_ROLE_MESSAGE),
+   WHERE setconfig::text ~* 'session_replication_role=replica'""", REPLICA_ROLE_MESSAGE),
             new Rule(
                     "tablespaces",
                     "SELECT spcname FROM pg_tablespace WHERE spcname !~ '^pg_'",
-                    "the tablespaces %s are not copied. Move their objects to pg_default and drop them, " + OFFLINE),
+                    "the tablespaces %s are not copied. If the data volume is large enough and as well protected, move their"
+                            + " objects to pg_default, which locks them, and drop the tablespaces; " + OFFLINE),
             new Rule(
                     "databases",
-                    "SELECT datname FROM pg_database WHERE datname !~ '^template[01]$' AND (NOT datallowconn OR datconnlimit = -2)",
-                    "the databases %s do not accept connections. Run ALTER DATABASE ... ALLOW_CONNECTIONS true, or drop them"));
+                    "SELECT datname FROM pg_database WHERE datname !~ '^template[01]$' AND NOT datallowconn AND datconnlimit <> -2",
+                    "the databases %s do not accept connections. Run ALTER DATABASE ... ALLOW_CONNECTIONS true CONNECTION"
+                            + " LIMIT 0, which admits only superusers"),
+            new Rule(
+                    "databases",
+                    "SELECT datname FROM pg_database WHERE datconnlimit = -2",
+                    "the databases %s are invalid, because DROP DATABASE was interrupted. Run it again"));
 
     /** The subscriber finds the rows of such a table by comparing all columns. */
     private static final String TYPES_IN_FULL_IDENTITIES = """
@@ -143,7 +189,25 @@ final class Obstacles {
                                 + type.getFirst() + ". Add a primary key"));
             }
         }
+        List<String> functions = SearchPathCheck.run(session);
+        if (!functions.isEmpty()) {
+            found.add(new UpgradeObstacle(
+                    "search-path",
+                    prefix + "constraints, indexes, generated columns or materialized views call functions that would"
+                            + " fail with the empty search path of replication: " + Catalog.summarize(functions)
+                            + ". Qualify the names, or run ALTER FUNCTION ... SET search_path with schemas in which only"
+                            + " trusted roles can create objects, followed by pg_temp."));
+        }
         return found;
+    }
+
+    /** Returns the obstacles that clients can cause although the database is fenced. */
+    static List<UpgradeObstacle> ofSubscriber(AdminSession session, String database) throws SQLException {
+        Rule stray = new Rule(
+                LARGE_OBJECTS.type(),
+                LARGE_OBJECTS.query(),
+                "a client has created large objects (%s) that the serving cluster lacks. Save and unlink them");
+        return apply(List.of(stray), session, "In database " + database + " on the subscriber, ");
     }
 
     /** Returns the obstacles that can arise although the schema is frozen. */

@@ -16,13 +16,20 @@ import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the inventory of the node's server. Changes nothing. */
 final class ServerInspector {
+
+    private static final Logger log = LoggerFactory.getLogger(ServerInspector.class);
 
     /** The parameters that name files or addresses of a node, or that the agent derives itself. */
     private static final Pattern NODE_PARAMETERS = Pattern.compile(
@@ -34,45 +41,61 @@ final class ServerInspector {
             SELECT DISTINCT ON (lower(name)) lower(name), setting, sourcefile ~ '(holdfast|postgresql\\.auto)\\.conf$'
             FROM pg_file_settings WHERE name IS NOT NULL ORDER BY lower(name), seqno DESC""";
 
-    /** Since PostgreSQL 18, replication origins have a limit of their own. The launcher takes one worker process. */
+    /** Since PostgreSQL 18, replication origins have a limit of their own. Their launcher and pg_cron's take a process each. */
     private static final String CAPACITY = """
             SELECT current_setting('wal_level') = 'logical',
                 least(current_setting('max_replication_slots')::int - (SELECT count(*) FROM pg_replication_slots),
                     current_setting('max_active_replication_origins', true)::int),
                 current_setting('max_wal_senders')::int - (SELECT count(*) FROM pg_stat_replication),
-                least(current_setting('max_logical_replication_workers')::int, current_setting('max_worker_processes')::int - 1)""";
-
-    private static final String EXTENSIONS = """
-            SELECT extname, extversion, EXISTS (SELECT FROM pg_depend JOIN pg_class AS c ON c.oid = objid
-                WHERE classid = 'pg_class'::regclass AND refobjid = e.oid AND deptype = 'e' AND relkind = 'r')
-            FROM pg_extension AS e ORDER BY extname""";
+                least(current_setting('max_logical_replication_workers')::int, current_setting('max_worker_processes')::int - 1
+                    - (SELECT count(*) FROM pg_settings WHERE name = 'cron.database_name'))""";
 
     private static final String UNVALIDATED_CHECKS =
             "SELECT conname || ' on ' || conrelid::regclass FROM pg_constraint WHERE contype = 'c' AND NOT convalidated AND conrelid <> 0 ORDER BY 1";
 
-    /** Selects the functions of ordinary roles on which a table, an index or a domain depends. */
-    private static final String UNTRUSTED_FUNCTIONS = """
-   SELECT DISTINCT p.oid::regprocedure::text FROM pg_depend JOIN pg_proc AS p ON p.oid = refobjid
-   WHERE refclassid = 'pg_proc'::regclass AND classid IN ('pg_attrdef'::regclass, 'pg_constraint'::regclass, 'pg_class'::regclass)
-       AND proowner NOT IN (SELECT oid FROM pg_roles WHERE rolsuper) ORDER BY 1""";
+    /** Selects the parameters, and the columns of system views, which a later version may have removed. */
+    private static final String BUILT_INS = """
+            SELECT 'parameter ' || lower(name) FROM pg_settings WHERE name !~ '\\.'
+            UNION ALL SELECT format('column %s.%s', c.oid::regclass, attname) FROM pg_class AS c JOIN pg_attribute ON attrelid = c.oid
+            WHERE relkind = 'v' AND c.oid < 16384""";
+
+    /** Selects those of the above that objects use, with each such object. An extension adapts its own. */
+    private static final String USED_BUILT_INS = """
+            SELECT * FROM (
+                SELECT 'parameter ' || lower(split_part(entry, '=', 1)), concat_ws(' in ',
+                    'the settings of role ' || coalesce(nullif(setrole, 0)::regrole::text, 'ALL'), 'database ' || datname)
+                FROM pg_db_role_setting CROSS JOIN unnest(setconfig) AS entry LEFT JOIN pg_database AS d ON d.oid = setdatabase
+                UNION
+                SELECT name, format('%%s in database %%s', pg_describe_object(class, object, 0), current_database()) FROM (
+                    SELECT 'parameter ' || lower(split_part(unnest(proconfig), '=', 1)), tableoid, oid FROM pg_proc
+                    UNION ALL
+                    SELECT format('column %%s.%%s', attrelid::regclass, attname), refclassid, ev_class
+                    FROM pg_rewrite AS r JOIN pg_depend ON (classid, objid, refclassid) = (r.tableoid, r.oid, 'pg_class'::regclass)
+                        JOIN pg_attribute ON (attrelid, attnum) = (refobjid, refobjsubid)) AS uses (name, class, object)
+                WHERE object >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (class, object, 'e'))
+            ) AS used (name, object) WHERE name IN (%s) ORDER BY 1, 2""".formatted(BUILT_INS);
 
     private final LocalServer server;
     private final PostgresBinaries binaries;
     private final List<UpgradeObstacle> obstacles = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final Map<String, Set<String>> usedBuiltIns = new TreeMap<>();
 
     private ServerInspector(LocalServer server, PostgresBinaries binaries) {
         this.server = server;
         this.binaries = binaries;
     }
 
-    static ServerInventory inspect(LocalServer server, PostgresBinaries binaries) throws SQLException, IOException {
-        return new ServerInspector(server, binaries).inspect();
+    /** @param probed the extensions whose columns are needed although they may not be installed */
+    static ServerInventory inspect(LocalServer server, PostgresBinaries binaries, Set<String> probed)
+            throws SQLException, IOException {
+        return new ServerInspector(server, binaries).inspect(probed);
     }
 
-    private ServerInventory inspect() throws SQLException, IOException {
+    private ServerInventory inspect(Set<String> probed) throws SQLException, IOException {
         try (AdminSession main = AdminSession.open(server.sqlClient(), TaskContext.MAIN_DATABASE)) {
             obstacles.addAll(Obstacles.ofServer(main));
+            warnings.addAll(Warnings.ofServer(main));
             List<Database> databases = new ArrayList<>();
             for (List<String> database : main.rows(Catalog.DATABASES)) {
                 databases.add(inspectDatabase(database.getFirst(), database.get(1)));
@@ -104,8 +127,25 @@ final class ServerInspector {
                             Integer.parseInt(capacity.get(3)),
                             Files.getFileStore(server.settings().data()).getUsableSpace()),
                     obstacles,
-                    warnings);
+                    warnings,
+                    probe(main, probed),
+                    Optional.of(server.settings().network().port()),
+                    Set.copyOf(main.values(BUILT_INS)),
+                    usedBuiltIns);
         }
+    }
+
+    /** Omits an extension that cannot be created in this database, so that its versions are compared instead. */
+    private static Map<String, List<String>> probe(AdminSession main, Set<String> extensions) {
+        Map<String, List<String>> columns = new TreeMap<>();
+        for (String extension : extensions) {
+            try {
+                columns.put(extension, ExtensionTables.probe(main, extension));
+            } catch (SQLException e) {
+                log.warn("Cannot determine the tables of extension {}: {}", extension, e.getMessage());
+            }
+        }
+        return columns;
     }
 
     private Database inspectDatabase(String name, String locale) throws SQLException {
@@ -123,11 +163,16 @@ final class ServerInspector {
                         "In database " + name + ", the copy fails if a row violates one of the NOT VALID constraints "
                                 + Catalog.summarize(checks) + ".");
             }
-            List<String> functions = session.values(UNTRUSTED_FUNCTIONS);
-            if (!functions.isEmpty()) {
-                warnings.add("In database " + name
-                        + ", the upgrade can run these functions as a superuser. Continue only if you trust their owners: "
-                        + Catalog.summarize(functions) + ".");
+            warnings.addAll(Warnings.ofDatabase(session, name));
+            for (List<String> use : session.rows(USED_BUILT_INS)) {
+                usedBuiltIns
+                        .computeIfAbsent(use.getFirst(), _ -> new TreeSet<>())
+                        .add(use.get(1));
+            }
+            List<Extension> extensions = new ArrayList<>();
+            for (List<String> row : session.rows("SELECT extname, extversion FROM pg_extension ORDER BY extname")) {
+                List<String> columns = ExtensionTables.columns(session, row.getFirst());
+                extensions.add(new Extension(row.getFirst(), row.get(1), !columns.isEmpty(), columns));
             }
             return new Database(
                     name,
@@ -135,9 +180,7 @@ final class ServerInspector {
                     Long.parseLong(session.value("SELECT pg_database_size(current_database())")
                             .orElseThrow()),
                     Catalog.isEmpty(session),
-                    session.rows(EXTENSIONS).stream()
-                            .map(row -> new Extension(row.getFirst(), row.get(1), isTrue(row.get(2))))
-                            .toList());
+                    extensions);
         }
     }
 

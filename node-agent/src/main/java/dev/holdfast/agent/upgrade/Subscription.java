@@ -91,7 +91,17 @@ final class Subscription {
                 + ManagedSettings.KEEPALIVES;
         local.execute(
                 "CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (slot_name = %3$s, streaming = off%4$s)"
-                        .formatted(NAME, local.literal(conninfo), peerSlot(), options));
+                        .formatted(NAME, local.literal(conninfo), peerSlot(), options + applyAsSuperuser()));
+    }
+
+    /**
+     * From PostgreSQL 16 on, changes are applied as the owner of each table, which fails if row-level security is forced
+     * on that role. Only such a database is applied as a superuser, as in earlier versions.
+     */
+    private String applyAsSuperuser() throws SQLException {
+        return local.value("""
+                SELECT ', run_as_owner = true' FROM pg_class
+                WHERE relrowsecurity AND relforcerowsecurity AND current_setting('server_version_num')::int >= 160000""").orElse("");
     }
 
     /** Creates the slot from which the other cluster can follow this one. */

@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Set;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -47,7 +48,10 @@ class UpgradeController {
             throw new ProblemException(ProblemCode.CLUSTER_NOT_READY, NOT_PRIMARY);
         }
         try {
-            return ServerInspector.inspect(engine.localServer(), engine.binaries());
+            return ServerInspector.inspect(
+                    engine.localServer(),
+                    engine.binaries(),
+                    request.probedExtensions().orElse(Set.of()));
         } catch (SQLException | IOException e) {
             throw new ProblemException(ProblemCode.CLUSTER_NOT_READY, "Cannot inspect the server: " + e.getMessage());
         }

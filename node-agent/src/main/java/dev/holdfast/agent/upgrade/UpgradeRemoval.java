@@ -60,6 +60,10 @@ public final class UpgradeRemoval {
                 END IF;
             END $$""";
 
+    private static final String HAS_USER_TABLES = """
+            SELECT 1 FROM %s AS c WHERE relkind = 'r' AND NOT EXISTS (
+                SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')""".formatted(Catalog.USER_RELATIONS);
+
     /** The role is created first and dropped last, so a server without it has nothing to remove. */
     private static final String HAS_ROLE = "EXISTS (SELECT FROM pg_roles WHERE rolname = '" + NAME + "' AND rolsuper)";
 
@@ -87,7 +91,7 @@ public final class UpgradeRemoval {
             copy.runSingleUser(purpose, database, lines(DROP_SUBSCRIPTION, DROP_PUBLICATION, DROP_GUARDS));
         }
         if (!databases.isEmpty()) {
-            copy.runSingleUser(purpose, lines("DROP ROLE " + NAME));
+            copy.runSingleUser(purpose, lines(ReadOnlyDefault.RESET, "DROP ROLE " + NAME));
         }
     }
 
@@ -112,18 +116,35 @@ public final class UpgradeRemoval {
             session.execute(DROP_SUBSCRIPTION);
             dropSlots(session);
             session.execute(DROP_PUBLICATION);
-            // Without its triggers, the outdated copy would accept writes. Health checks need the main database.
-            if (task.request().task() == UpgradeTask.DISCARD && !database.equals(TaskContext.MAIN_DATABASE)) {
-                session.execute("ALTER DATABASE " + AdminSession.quote(database) + " CONNECTION LIMIT 0");
-                new Guards(task, session).terminateClients();
-            }
-            if (!keepGuards) {
+            if (task.request().task() == UpgradeTask.DISCARD) {
+                discard(database, session);
+            } else if (!keepGuards) {
                 dropGuards(session);
             }
         });
         // A failover must not bring the objects back.
         main.execute("SET synchronous_commit = on; "
-                + (keepGuards ? "ALTER ROLE " + NAME + " NOLOGIN" : "DROP ROLE " + NAME));
+                + (keepGuards ? "ALTER ROLE " + NAME + " NOLOGIN" : ReadOnlyDefault.RESET + "; DROP ROLE " + NAME));
+    }
+
+    /** Keeps applications and jobs from writing to the outdated copy of a database, and lets the operator drop it. */
+    private void discard(String database, AdminSession session) throws SQLException, InterruptedException {
+        Guards guards = new Guards(task, session);
+        if (guards.areInstalled()
+                && session.value("SELECT 1 FROM pg_extension WHERE extname = 'pg_cron'")
+                        .isPresent()) {
+            session.execute("UPDATE cron.job SET active = false");
+        }
+        if (!database.equals(TaskContext.MAIN_DATABASE)) {
+            session.execute("ALTER DATABASE " + AdminSession.quote(database) + " CONNECTION LIMIT 0");
+            guards.terminateClients();
+            dropGuards(session);
+        } else if (guards.areInstalled() && session.value(HAS_USER_TABLES).isPresent()) {
+            // Health checks need this database, so it keeps its fence instead.
+            session.execute("DROP FUNCTION IF EXISTS holdfast_upgrade.guard_ddl() CASCADE");
+        } else {
+            dropGuards(session);
+        }
     }
 
     /** Drops the upgrade's slots in the session's database, and disconnects their subscriber. */

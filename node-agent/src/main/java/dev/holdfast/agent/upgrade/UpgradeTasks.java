@@ -52,6 +52,7 @@ final class UpgradeTasks {
             case COPY_SCHEMA -> {
                 createRole();
                 new SchemaCopy(task, binaries).run();
+                new ReadOnlyDefault(task).enable();
                 yield "Copied the roles, and the schemas of " + Catalog.summarize(task.databases()) + ".";
             }
             case COPY_DATA -> copyData();
@@ -193,6 +194,8 @@ final class UpgradeTasks {
     private String catchUp() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
         requireSameDatabases();
         guards(TaskContext.MAIN_DATABASE).requireSubscriber(TaskContext.MAIN_DATABASE);
+        // The sessions that have the default are ended below.
+        new ReadOnlyDefault(task).disable();
         task.forEachDatabase(database -> {
             requireReplicable(database);
             if (!new Guards(task, task.peer(database)).isFencedByThisAttempt()) {
@@ -223,6 +226,10 @@ final class UpgradeTasks {
 
     private String activate()
             throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
+        ReadOnlyDefault readOnly = new ReadOnlyDefault(task);
+        if (readOnly.disable()) {
+            readOnly.terminateClients();
+        }
         task.forEachDatabase(database -> {
             Guards guards = guards(database);
             // A database that was created during the upgrade has no fence.
@@ -244,6 +251,7 @@ final class UpgradeTasks {
             new UpgradeRemoval(task).dropSlots(task.local(database));
             new Subscription(task, database).follow();
         });
+        new ReadOnlyDefault(task).enable();
         return "Cluster " + task.request().cluster() + " follows the serving cluster.";
     }
 
@@ -269,7 +277,8 @@ final class UpgradeTasks {
                     "Database " + database + " on the serving cluster has no schema " + NAME);
         }
         publisher.requireIntact(database, "serving cluster");
-        List<UpgradeObstacle> obstacles = Obstacles.ofPublisher(peer, database);
+        List<UpgradeObstacle> obstacles = new ArrayList<>(Obstacles.ofPublisher(peer, database));
+        obstacles.addAll(Obstacles.ofSubscriber(task.local(database), database));
         if (!obstacles.isEmpty()) {
             throw new PostgresException(Obstacles.describe(obstacles));
         }

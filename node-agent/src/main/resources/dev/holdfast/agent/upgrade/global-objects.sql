@@ -18,7 +18,9 @@ settings AS (
         split_part(entry, '=', 1) AS name, substr(entry, strpos(entry, '=') + 1) AS value
     FROM pg_db_role_setting CROSS JOIN unnest(setconfig) AS entry
         LEFT JOIN roles ON roles.oid = setrole LEFT JOIN databases ON databases.oid = setdatabase
-    WHERE (setrole = 0 OR rolname IS NOT NULL) AND (setdatabase = 0 OR datname IS NOT NULL))
+    WHERE (setrole = 0 OR rolname IS NOT NULL) AND (setdatabase = 0 OR datname IS NOT NULL)
+        -- See ReadOnlyDefault.
+        AND (setrole, setdatabase, entry) <> (0, 0, 'default_transaction_read_only=yes'))
 SELECT statement, undo FROM (
     SELECT 1 AS rank, format('CREATE ROLE %I', rolname) AS statement, format('DROP ROLE %I', rolname) AS undo FROM roles
     UNION ALL

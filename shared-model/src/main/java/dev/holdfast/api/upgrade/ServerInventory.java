@@ -1,8 +1,11 @@
 package dev.holdfast.api.upgrade;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,6 +19,11 @@ import java.util.Set;
  * @param missingPrograms the programs that a target needs and that are not installed
  * @param obstacles what prevents the use of the server as a source
  * @param warnings what may need attention if the server is a source
+ * @param probedExtensions the columns that each of the requested extensions has, if it could be created
+ * @param port the port on which the server listens
+ * @param builtIns the parameters and the columns of system views that this version has, such as {@code parameter
+ *     work_mem}. Agents of version 0.1 report none
+ * @param usedBuiltIns those of them that views, functions and the settings of roles use, each with these objects
  */
 @RecordBuilder
 public record ServerInventory(
@@ -28,8 +36,18 @@ public record ServerInventory(
         List<String> missingPrograms,
         Capacity capacity,
         List<UpgradeObstacle> obstacles,
-        List<String> warnings)
+        List<String> warnings,
+        Map<String, List<String>> probedExtensions,
+        Optional<Integer> port,
+        Set<String> builtIns,
+        Map<String, Set<String>> usedBuiltIns)
         implements ServerInventoryBuilder.With {
+
+    public ServerInventory {
+        probedExtensions = requireNonNullElse(probedExtensions, Map.of());
+        builtIns = requireNonNullElse(builtIns, Set.of());
+        usedBuiltIns = requireNonNullElse(usedBuiltIns, Map.of());
+    }
 
     /**
      * A database of the server.
@@ -39,8 +57,17 @@ public record ServerInventory(
      */
     public record Database(String name, String locale, long bytes, boolean empty, List<Extension> extensions) {}
 
-    /** An extension that is installed in a database. */
-    public record Extension(String name, String version, boolean hasTables) {}
+    /**
+     * An extension that is installed in a database.
+     *
+     * @param columns the columns of its tables with their types, in order. Agents of version 0.1 report none
+     */
+    public record Extension(String name, String version, boolean hasTables, List<String> columns) {
+
+        public Extension {
+            columns = requireNonNullElse(columns, List.of());
+        }
+    }
 
     /**
      * A value in a configuration file.

@@ -189,6 +189,7 @@ class MajorUpgradeIT {
             assertThat(BlueGreen.run(preview, "SELECT day FROM local_day")).isEqualTo("2026-01-01");
             assertThat(BlueGreen.run(preview, "SELECT count(*) > 0 FROM pg_stats WHERE tablename = 'customers'"))
                     .isEqualTo("t");
+            BlueGreen.run(preview, "SET default_transaction_read_only = off");
             for (String write : List.of(
                     "DELETE FROM customers WHERE false",
                     "INSERT INTO paid_orders SELECT * FROM paid_orders",

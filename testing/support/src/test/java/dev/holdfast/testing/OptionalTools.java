@@ -39,6 +39,15 @@ public final class OptionalTools {
                 "PostgreSQL " + major + "; run micromamba install -c conda-forge postgresql=" + major);
     }
 
+    /** Returns the directory of a PostgreSQL 17 or 18 that has PostGIS, pgvector and pg_cron. */
+    public static Path postgresWithExtensions(int major) {
+        return require(
+                Optional.ofNullable(System.getenv("HOLDFAST_TEST_EXTENSIONS"))
+                        .map(directory -> Path.of(directory, Integer.toString(major), "bin"))
+                        .filter(Files::isDirectory),
+                "PostgreSQL extensions; run .ci/install-extensions DIRECTORY, and set HOLDFAST_TEST_EXTENSIONS to it");
+    }
+
     /** Returns the executable files of this name, in the order of the {@code PATH}. */
     public static Stream<Path> onPath(String name) {
         return Stream.of(System.getenv("PATH").split(":", -1))

@@ -1,0 +1,116 @@
+package dev.holdfast.agent;
+
+import static dev.holdfast.agent.UpgradeUnderTest.sql;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.api.upgrade.InventoryRequest;
+import dev.holdfast.api.upgrade.ServerInventory;
+import dev.holdfast.api.upgrade.UpgradeAgentApi;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.testing.OptionalTools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests major upgrades of databases that use pg_cron and PostGIS. */
+@Tag("system")
+class UpgradeExtensionsOnPostgresIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final Path directory;
+
+    UpgradeExtensionsOnPostgresIT(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    private UpgradeUnderTest servers() throws IOException {
+        return new UpgradeUnderTest(
+                directory, OptionalTools.postgresWithExtensions(17), OptionalTools.postgresWithExtensions(18));
+    }
+
+    /** The job writes to a file, which no fence prevents. Without the log of runs, neither does the scheduler write. */
+    @Test
+    void runsJobsOnlyOnTheServingCluster() throws Exception {
+        try (UpgradeUnderTest upgrade = servers()
+                .withParameter("shared_preload_libraries", "pg_cron")
+                .withParameter("cron.use_background_workers", "on")
+                .withParameter("cron.log_run", "off")
+                .start()) {
+            sql(upgrade.source(), "postgres", """
+                    CREATE EXTENSION pg_cron;
+                    SELECT cron.schedule('1 seconds', $$COPY (SELECT current_setting('port')) TO PROGRAM 'cat >>%s'$$)""".formatted(runs()));
+            upgrade.copy();
+            assertOnlyRunsOn(upgrade.source());
+            upgrade.cutOver();
+            assertOnlyRunsOn(upgrade.target());
+            upgrade.rollBack();
+            assertOnlyRunsOn(upgrade.source());
+            upgrade.cancel();
+            assertOnlyRunsOn(upgrade.source());
+
+            upgrade.reset();
+            upgrade.copy();
+            upgrade.cutOver();
+            upgrade.finish();
+            assertOnlyRunsOn(upgrade.target());
+            assertThat(String.join(
+                            " ", UpgradeUnderTest.inspect(upgrade.target()).warnings()))
+                    .contains("pg_cron");
+        }
+    }
+
+    @Test
+    void upgradesBetweenPatchVersionsOfPostgis() throws Exception {
+        try (UpgradeUnderTest upgrade = servers().start()) {
+            upgrade.source().sql("CREATE DATABASE maps");
+            sql(
+                    upgrade.source(),
+                    "maps",
+                    "CREATE EXTENSION postgis; INSERT INTO spatial_ref_sys (srid) VALUES (900001)");
+            ServerInventory source = UpgradeUnderTest.inspect(upgrade.source());
+            ServerInventory.Extension postgis =
+                    source.databases().getFirst().extensions().getLast();
+
+            ServerInventory target = upgrade.target()
+                    .client(UpgradeAgentApi.class)
+                    .inspect(new InventoryRequest(
+                            new ClusterId("orders"), upgrade.target().node, Optional.of(Set.of("postgis", "pg_cron"))));
+
+            assertThat(source.obstacles()).isEmpty();
+            assertThat(target.availableExtensions().get("postgis")).isNotEqualTo(postgis.version());
+            assertThat(postgis.columns()).contains("spatial_ref_sys.srtext varchar(2048)");
+            assertThat(target.probedExtensions()).isEqualTo(Map.of("postgis", postgis.columns()));
+            assertThat(upgrade.target().sql("SELECT string_agg(extname, ' ') FROM pg_extension"))
+                    .isEqualTo("plpgsql");
+            upgrade.copy();
+            upgrade.cutOver();
+            sql(upgrade.target(), "maps", "INSERT INTO spatial_ref_sys (srid) VALUES (900002)");
+            upgrade.rollBack();
+            assertThat(sql(
+                            upgrade.source(),
+                            "maps",
+                            "SELECT count(*) FROM spatial_ref_sys WHERE srid IN (900001, 900002)"))
+                    .isEqualTo("2");
+        }
+    }
+
+    private Path runs() {
+        return directory.resolve("runs");
+    }
+
+    private void assertOnlyRunsOn(AgentUnderTest agent) throws IOException {
+        Files.writeString(runs(), "");
+        List<String> ports = await().atMost(TIMEOUT).until(() -> Files.readAllLines(runs()), all -> all.size() >= 5);
+        assertThat(ports).containsOnly(Integer.toString(agent.port));
+    }
+}
