@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.upgrade;
 
+import dev.holdfast.benchmarks.BaselineOptions;
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
 import dev.holdfast.benchmarks.ExternalPrograms;
@@ -23,16 +24,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** Measures the write pause of cutovers and rollbacks at two sizes, and then upgrades the same data offline. */
+/**
+ * Measures the time until a cutover can start, and the write pause of cutovers and rollbacks, first with the baseline
+ * and then with the current build. Repeats the pauses with a larger database, and then upgrades that offline.
+ */
 @Command(
         name = "upgrade.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
         description =
-                "Compares the write pause of a blue-green major upgrade with that of an offline pg_upgrade --link."
+                "Compares the copy time and the write pause of a blue-green major upgrade with those of an earlier commit,"
+                        + " and the pause also with that of an offline pg_upgrade --link."
                         + " Needs free space for twelve times the database.")
 final class UpgradeBenchmark extends Benchmark {
 
@@ -89,6 +95,17 @@ final class UpgradeBenchmark extends Benchmark {
             description = "The programs of PostgreSQL 18 (default: ${DEFAULT-VALUE}).")
     private Path newBin = Path.of("/usr/lib/postgresql/18/bin");
 
+    @Mixin
+    private BaselineOptions baselineOptions = new BaselineOptions("c2c509e4");
+
+    /**
+     * The measurements with one row in each table, in milliseconds.
+     *
+     * @param upgrade the operation, which awaits the next cutover
+     * @param copyTime from the request until the cutover can start
+     */
+    private record SmallUpgrade(JsonNode upgrade, long copyTime, List<Long> pauses) {}
+
     private UpgradeBenchmark() {}
 
     public static void main(String[] arguments) {
@@ -107,7 +124,8 @@ final class UpgradeBenchmark extends Benchmark {
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
-        List<Long> small;
+        SmallUpgrade before = measureBaseline(Files.createDirectory(data.resolve("baseline")));
+        SmallUpgrade small;
         List<Long> large;
         long size;
         int errors;
@@ -117,10 +135,7 @@ final class UpgradeBenchmark extends Benchmark {
                 UpgradeLedger ledger = new UpgradeLedger()) {
             clusters.start(oldBin, newBin, Optional.empty());
             try (PgBouncer bouncer = clusters.startPooler()) {
-                createTables(clusters);
-                JsonNode upgrade = clusters.awaitRest(clusters.startUpgrade(), TIMEOUT);
-                ledger.addClient(CLIENT, () -> BlueGreen.connect(bouncer, DATABASE));
-                small = measurePauses(clusters, ledger);
+                small = upgradeSmallTables(clusters, bouncer, ledger);
                 size = grow(clusters);
                 large = measurePauses(clusters, ledger);
                 audit = ledger.audit(() -> BlueGreen.connect(clusters.port(), DATABASE));
@@ -129,29 +144,36 @@ final class UpgradeBenchmark extends Benchmark {
                         .awaitEnd(
                                 clusters.control()
                                         .post("/api/v1/operations/"
-                                                + upgrade.path("id").asString() + "/cancel"),
+                                                + small.upgrade().path("id").asString() + "/cancel"),
                                 TIMEOUT);
             }
             String primary = clusters.primary(BlueGreen.BLUE);
             offline.put("OLD_DATA", clusters.installation().node(primary).data().toString());
             offline.put("PGPASSWORD", clusters.installation().superuserPassword());
         }
-        List<Long> baseline = upgradeOffline(data, offline);
+        List<Long> offlineTimes = upgradeOffline(data, offline);
         long pause = Collections.max(large);
-        MarkdownTable table = new MarkdownTable("Method", "Write pauses (ms)")
-                .row("Cutover, rollback, cutover and rollback, empty tables", small)
+        MarkdownTable table = new MarkdownTable("Measurement", "Milliseconds")
+                .row("Until the cutover can start, baseline", before.copyTime())
+                .row("Until the cutover can start", small.copyTime())
+                .row("Pauses of cutover, rollback, cutover and rollback, empty tables, baseline", before.pauses())
+                .row("Pauses of cutover, rollback, cutover and rollback, empty tables", small.pauses())
                 .row("The same with " + size + " MB", large)
-                .row("pg_upgrade --link, until the primary is running", baseline.getFirst())
-                .row("The same, until a synchronously replicated commit", baseline.getLast());
+                .row("pg_upgrade --link, until the primary is running", offlineTimes.getFirst())
+                .row("The same, until a synchronously replicated commit", offlineTimes.getLast());
         ResultLine line = new ResultLine()
-                .add("write_pause_ratio", (double) pause / baseline.getLast())
+                .add("copy_time_ratio", (double) small.copyTime() / before.copyTime())
+                .add("write_pause_ratio", (double) pause / offlineTimes.getLast())
                 .add("lost", audit.lost())
                 .add("duplicated", audit.duplicated())
                 .add("failed", errors)
+                .add("copy_ms", small.copyTime())
+                .add("baseline_copy_ms", before.copyTime())
                 .add("pause_ms", pause)
-                .add("empty_pause_ms", Collections.max(small))
-                .add("offline_ms", baseline.getLast())
-                .add("pg_upgrade_ms", baseline.getFirst())
+                .add("empty_pause_ms", Collections.max(small.pauses()))
+                .add("baseline_empty_pause_ms", Collections.max(before.pauses()))
+                .add("offline_ms", offlineTimes.getLast())
+                .add("pg_upgrade_ms", offlineTimes.getFirst())
                 .add("database_mb", size)
                 .add("tables", tables);
         return new BenchmarkResult(
@@ -160,6 +182,33 @@ final class UpgradeBenchmark extends Benchmark {
                         "pg_upgrade", newBin.resolve("pg_upgrade").toString(), "--version")),
                 line,
                 audit.lost() == 0 && audit.duplicated() == 0 && errors == 0);
+    }
+
+    private SmallUpgrade measureBaseline(Path data) throws Exception {
+        try (BlueGreen clusters = new BlueGreen(data, baselineOptions.build().home());
+                UpgradeLedger ledger = new UpgradeLedger()) {
+            clusters.start(oldBin, newBin, Optional.empty());
+            try (PgBouncer bouncer = clusters.startPooler()) {
+                return upgradeSmallTables(clusters, bouncer, ledger);
+            }
+        }
+    }
+
+    /** A client writes from before the copy, so that the audit covers the rows that change during it. */
+    private SmallUpgrade upgradeSmallTables(BlueGreen clusters, PgBouncer bouncer, UpgradeLedger ledger)
+            throws Exception {
+        createTables(clusters);
+        ledger.addClient(CLIENT, () -> BlueGreen.connect(bouncer, DATABASE));
+        ledger.awaitWrite(CLIENT);
+        long start = System.nanoTime();
+        JsonNode upgrade = clusters.awaitRest(clusters.startUpgrade(), TIMEOUT);
+        long copyTime = Duration.ofNanos(System.nanoTime() - start).toMillis();
+        if (upgrade.hasNonNull("endedAt")) {
+            throw new IllegalStateException(
+                    "The copy failed: " + upgrade.path("outcome").asString());
+        }
+        System.out.println("copy: " + copyTime + " ms");
+        return new SmallUpgrade(upgrade, copyTime, measurePauses(clusters, ledger));
     }
 
     private void createTables(BlueGreen clusters) throws SQLException {

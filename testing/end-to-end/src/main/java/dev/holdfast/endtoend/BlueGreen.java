@@ -37,8 +37,13 @@ public final class BlueGreen implements AutoCloseable {
     private final int previewPort;
 
     public BlueGreen(Path directory) throws IOException {
+        this(directory, RunningQuickstart.home());
+    }
+
+    /** Creates an installation of the build in the source tree {@code home}. */
+    public BlueGreen(Path directory, Path home) throws IOException {
         this.directory = directory;
-        this.installation = new CompactInstallation(directory.resolve("installation"));
+        this.installation = new CompactInstallation(directory.resolve("installation"), home);
         this.previewPort = FreePort.find();
     }
 
