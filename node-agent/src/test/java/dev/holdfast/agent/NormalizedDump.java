@@ -15,9 +15,8 @@ final class NormalizedDump {
 
     private static final Pattern HOLDFAST_OBJECT = Pattern.compile("holdfast_(upgrade|agent)|ROLE holdfast\\b");
 
-    /** Only some versions record these properties of a membership. A role without an expiry never expires either. */
-    private static final Pattern DEFAULTS =
-            Pattern.compile("( WITH|,) INHERIT TRUE| GRANTED BY \\w+| VALID UNTIL 'infinity'");
+    /** Only some versions record these properties of a membership. */
+    private static final Pattern DEFAULTS = Pattern.compile("( WITH|,) INHERIT TRUE| GRANTED BY \\w+");
 
     private NormalizedDump() {}
 

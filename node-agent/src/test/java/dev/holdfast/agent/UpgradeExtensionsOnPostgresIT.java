@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests major upgrades of databases that use pg_cron and PostGIS. */
+/** Tests major upgrades of databases that use pg_cron, PostGIS and pgvector. */
 @Tag("system")
 class UpgradeExtensionsOnPostgresIT {
 
@@ -101,6 +101,33 @@ class UpgradeExtensionsOnPostgresIT {
                             "maps",
                             "SELECT count(*) FROM spatial_ref_sys WHERE srid IN (900001, 900002)"))
                     .isEqualTo("2");
+        }
+    }
+
+    /** An IVFFlat index chooses its centers from the rows that exist when it is built. */
+    @Test
+    void keepsTheRecallOfAVectorIndex() throws Exception {
+        String recall = """
+                SET enable_seqscan = off;
+                SELECT avg((SELECT count(*) FROM ((SELECT id FROM docs ORDER BY e <=> q.e LIMIT 10)
+                    INTERSECT (SELECT id FROM docs ORDER BY (e <=> q.e) + 0 LIMIT 10)) AS hits)) / 10
+                FROM docs AS q WHERE id <= 40""";
+        try (UpgradeUnderTest upgrade = servers().withParameter("jit", "off").start()) {
+            upgrade.source().sql("CREATE DATABASE search");
+            sql(upgrade.source(), "search", """
+                    CREATE EXTENSION vector; SELECT setseed(0.1);
+                    CREATE TEMP TABLE centers AS
+                    SELECT c, ARRAY(SELECT random_normal(0, 1) FROM generate_series(1, 128) WHERE c > 0) AS v
+                    FROM generate_series(1, 20) AS c;
+                    CREATE TABLE docs (id int PRIMARY KEY, e vector(128));
+                    INSERT INTO docs SELECT i, ARRAY(SELECT x + random_normal(0, 0.9) FROM unnest(v) AS x WHERE i > 0)::vector
+                    FROM generate_series(1, 10000) AS i JOIN centers ON c = 1 + i % 20;
+                    CREATE INDEX ON docs USING ivfflat (e vector_cosine_ops) WITH (lists = 20)""");
+
+            upgrade.copy();
+            upgrade.cutOver();
+
+            assertThat(Double.parseDouble(sql(upgrade.target(), "search", recall))).isGreaterThan(0.8);
         }
     }
 

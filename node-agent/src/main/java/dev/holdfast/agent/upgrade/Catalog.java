@@ -27,6 +27,14 @@ final class Catalog {
             FROM pg_database AS d CROSS JOIN to_jsonb(d) AS more
             WHERE datname NOT IN ('template0', 'template1') AND datallowconn AND datconnlimit <> -2 ORDER BY datname""";
 
+    /**
+     * The column list with which {@code COPY} reads or writes the table {@code c}; null if it has no columns. Each version
+     * computes generated columns itself, and inherited columns can be in another order.
+     */
+    static final String COPY_COLUMNS = """
+            (SELECT '(' || string_agg(quote_ident(attname), ', ' ORDER BY attnum) || ')' FROM pg_attribute
+             WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')""";
+
     private static final String HAS_USER_OBJECTS = """
             SELECT 1 FROM (
                 SELECT tableoid, oid FROM pg_namespace

@@ -30,11 +30,8 @@ final class DataComparison {
     private static final String BEGIN_SNAPSHOT =
             "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1; SAVEPOINT locks";
 
-    /** Each version computes generated columns itself. Inherited columns can be in another order. */
-    private static final String TABLES = """
-            SELECT oid::regclass, (SELECT '(' || string_agg(quote_ident(attname), ', ' ORDER BY attnum) || ')' FROM pg_attribute
-                                   WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')
-            FROM %s AS c WHERE relkind = 'r' ORDER BY oid""".formatted(Catalog.USER_RELATIONS);
+    private static final String TABLES = "SELECT oid::regclass, %s FROM %s AS c WHERE relkind = 'r' ORDER BY oid"
+            .formatted(Catalog.COPY_COLUMNS, Catalog.USER_RELATIONS);
 
     /** The tables and rows that were found equal. */
     record Totals(long tables, long rows) {}

@@ -6,20 +6,30 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Copies roles, their memberships and settings, and the properties of databases. Logical replication omits them, and
- * event triggers cannot freeze them. The output of {@code pg_dumpall} could be applied only once.
+ * Copies roles, their memberships and settings, the properties of databases, and privileges on parameters. Logical
+ * replication omits them, and event triggers cannot freeze them. The output of {@code pg_dumpall} could be applied only once.
  */
 final class GlobalObjects {
 
     private static final String QUERY = Catalog.script("global-objects.sql");
+    private static final String PARAMETER_PRIVILEGES = Catalog.script("parameter-privileges.sql");
+    private static final int FIRST_VERSION_WITH_PARAMETER_PRIVILEGES = 15;
     private static final int FIRST_VERSION_WITH_GRANT_OPTIONS = 16;
 
     /** A new owner changes the privileges on a database, which the next pass corrects. */
     private static final int MAX_PASSES = 3;
+
+    /**
+     * @param undo the statement that removes the property; may be empty
+     * @param subject names the property without its value, which can be a password
+     */
+    private record Property(String undo, String subject) {}
 
     private final TaskContext task;
 
@@ -36,18 +46,17 @@ final class GlobalObjects {
             task.server().settings().credentials().username(),
             local.value("SELECT rolname FROM pg_roles WHERE oid = 10").orElseThrow()
         };
-        boolean hasGrantOptions =
-                Math.min(Catalog.majorVersion(local), Catalog.majorVersion(peer)) >= FIRST_VERSION_WITH_GRANT_OPTIONS;
-        Set<String> wanted = read(peer, omitted, hasGrantOptions).keySet();
+        int olderVersion = Math.min(Catalog.majorVersion(local), Catalog.majorVersion(peer));
+        SequencedMap<String, Property> wanted = read(peer, omitted, olderVersion);
         for (int pass = 0; ; pass++) {
-            List<String> statements = changes(read(local, omitted, hasGrantOptions), wanted);
+            SequencedMap<String, Property> existing = read(local, omitted, olderVersion);
+            List<String> statements = changes(existing, wanted.keySet());
             if (statements.isEmpty()) {
                 return;
             }
             if (pass == MAX_PASSES) {
-                throw new PostgresException(
-                        "The roles or databases of the two clusters still differ after copying them."
-                                + " Check whether the clusters declare different roles");
+                throw new PostgresException("The two clusters still differ in " + describe(existing, wanted)
+                        + " after copying them. Check whether the clusters declare different roles");
             }
             guards.begin();
             // The server stores a search path in the quoting that the session uses.
@@ -55,22 +64,34 @@ final class GlobalObjects {
         }
     }
 
-    /** Creates the missing roles without privileges or a password, so that a schema can refer to them. */
+    /**
+     * Creates the missing roles without a login, so that a schema can refer to them. Only a superuser can own an event
+     * trigger or a foreign-data wrapper.
+     */
     void createRoles() throws SQLException, PostgresException {
         AdminSession local = task.local(TaskContext.MAIN_DATABASE);
-        String query = "SELECT quote_ident(rolname) FROM pg_roles WHERE rolname !~ '^pg_'";
-        List<String> missing =
-                new ArrayList<>(task.peer(TaskContext.MAIN_DATABASE).values(query));
-        missing.removeAll(Set.copyOf(local.values(query)));
-        for (String role : missing) {
-            local.execute("CREATE ROLE " + role);
+        String query = "SELECT quote_ident(rolname), rolsuper FROM pg_roles WHERE rolname !~ '^pg_'";
+        Set<String> existing = Set.copyOf(local.values(query));
+        for (List<String> role : task.peer(TaskContext.MAIN_DATABASE).rows(query)) {
+            if (!existing.contains(role.getFirst())) {
+                local.execute("CREATE ROLE " + role.getFirst() + (role.getLast().equals("t") ? " SUPERUSER" : ""));
+            }
         }
     }
 
-    private static List<String> changes(SequencedMap<String, String> existing, Set<String> wanted) {
+    private static String describe(Map<String, Property> existing, Map<String, Property> wanted) {
+        return Catalog.summarize(Stream.concat(existing.entrySet().stream(), wanted.entrySet().stream())
+                .filter(entry -> !existing.containsKey(entry.getKey()) || !wanted.containsKey(entry.getKey()))
+                .map(entry -> entry.getValue().subject())
+                .distinct()
+                .toList());
+    }
+
+    private static List<String> changes(SequencedMap<String, Property> existing, Set<String> wanted) {
         List<String> statements = new ArrayList<>();
         List<String> drops = new ArrayList<>();
-        existing.reversed().forEach((statement, undo) -> {
+        existing.reversed().forEach((statement, property) -> {
+            String undo = property.undo();
             if (!wanted.contains(statement) && !undo.isEmpty()) {
                 (undo.startsWith("DROP ROLE") ? drops : statements).add(undo);
             }
@@ -81,11 +102,15 @@ final class GlobalObjects {
         return statements;
     }
 
-    /** Returns each statement that creates or changes an object, with the one that undoes it, which may be empty. */
-    private static SequencedMap<String, String> read(AdminSession session, String[] omitted, boolean hasGrantOptions)
+    /** Returns each property by the statement that sets it. Omits what the older of the two versions does not have. */
+    private static SequencedMap<String, Property> read(AdminSession session, String[] omitted, int olderVersion)
             throws SQLException {
-        SequencedMap<String, String> statements = new LinkedHashMap<>();
-        session.rows(QUERY, omitted, hasGrantOptions).forEach(row -> statements.put(row.getFirst(), row.get(1)));
+        List<List<String>> rows = session.rows(QUERY, omitted, olderVersion >= FIRST_VERSION_WITH_GRANT_OPTIONS);
+        if (olderVersion >= FIRST_VERSION_WITH_PARAMETER_PRIVILEGES) {
+            rows.addAll(session.rows(PARAMETER_PRIVILEGES, (Object) omitted));
+        }
+        SequencedMap<String, Property> statements = new LinkedHashMap<>();
+        rows.forEach(row -> statements.put(row.getFirst(), new Property(row.get(1), row.get(2))));
         return statements;
     }
 }

@@ -128,6 +128,13 @@ final class Guards {
                                 .isPresent());
     }
 
+    /** Records the current definitions as the expected ones, once the target has all its constraints. */
+    void replaceBaseline() throws SQLException {
+        session.execute("BEGIN; DELETE FROM holdfast_upgrade.local_state WHERE name IN ('schema', 'definitions')");
+        recordBaseline();
+        session.execute("COMMIT");
+    }
+
     /** Adds the trigger to every table and publishes it, without ever waiting long for a lock. */
     void guardTables() throws SQLException, InterruptedException {
         session.execute(BRIEF_LOCK_WAIT);

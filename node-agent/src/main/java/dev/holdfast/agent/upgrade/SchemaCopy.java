@@ -1,25 +1,24 @@
 package dev.holdfast.agent.upgrade;
 
-import dev.holdfast.agent.disk.FileTree;
-import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.agent.postgres.process.PostgresClient;
-import dev.holdfast.model.network.Endpoint;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
-/** Creates the source's databases and their schemas on the target, with the target's {@code pg_dump}. */
+/** Creates the source's databases and their schemas on the target, in the two parts of a {@link TableOfContents}. */
 final class SchemaCopy {
 
     static final List<String> PROGRAMS = List.of("pg_dump", "pg_restore");
 
-    private static final Duration TIMEOUT = Duration.ofDays(1);
+    private static final String HAS_PUBLIC_SCHEMA = "SELECT to_regnamespace('public')";
+
+    /** {@code pg_restore} outlives an agent that is killed. The agent's own sessions do not report their statements. */
+    private static final String TERMINATE_EARLIER_RESTORE = """
+            SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity
+            WHERE datname = current_database() AND application_name = ? AND state = 'active' AND query ~ '^(CREATE|ALTER) '""";
 
     private final TaskContext task;
     private final PostgresBinaries binaries;
@@ -29,7 +28,7 @@ final class SchemaCopy {
         this.binaries = binaries;
     }
 
-    /** Leaves every database fenced, and with empty tables. */
+    /** Leaves every database fenced, and ready for its rows. */
     void run() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException, IOException {
         AdminSession main = task.local(TaskContext.MAIN_DATABASE);
         GlobalObjects globals = new GlobalObjects(task);
@@ -62,65 +61,41 @@ final class SchemaCopy {
             local.execute("ALTER DATABASE " + AdminSession.quote(database) + " CONNECTION LIMIT 0");
         }
         guards.terminateClients();
-        dumpAndRestore(database);
+        matchPublicSchema(local, task.peer(database));
+        try (SchemaArchive archive = new SchemaArchive(task, binaries, database)) {
+            List<TableOfContents.Entry> entries = archive.dumpSource().beforeRows();
+            try {
+                archive.restore(entries, 1);
+            } catch (PostgresException e) {
+                throw new UpgradeInvalidatedException(String.valueOf(e.getMessage()));
+            }
+        }
+        new ExtensionOwners(local, task.peer(database)).copy();
         // pg_dump omits the triggers on the tables of extensions, and their rows come from the source too.
         guards.guardTables();
-        for (String table : local.values("SELECT oid::regclass FROM " + Catalog.USER_RELATIONS
-                + " AS c WHERE relkind = 'r' AND pg_relation_size(oid) > 0")) {
-            local.execute("DELETE FROM ONLY " + table);
-        }
         guards.recordBaseline();
         guards.fence();
     }
 
-    /** One transaction for the whole schema would exhaust the lock table, also on the standbys. */
-    private void dumpAndRestore(String database)
-            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException, IOException {
-        EngineSettings settings = task.server().settings();
-        Path directory = settings.data().resolveSibling(settings.data().getFileName() + ".upgrade");
-        String dump = directory.resolve("schema").toString();
-        FileTree.delete(directory);
-        binaries.createDirectory(directory);
-        try {
-            binaries.run(
-                    "pg_dump",
-                    List.of(
-                            "--schema-only",
-                            "--format=custom",
-                            "--no-subscriptions",
-                            "--exclude-schema=holdfast_agent",
-                            "--no-sync",
-                            "--file=" + dump,
-                            "--dbname=" + task.peerConninfo(database)),
-                    environment(task.password(), task.peer(database)),
-                    TIMEOUT);
-            String local = TaskContext.conninfo(
-                    new Endpoint("127.0.0.1", settings.network().port()),
-                    settings.credentials().username(),
-                    database);
-            try {
-                binaries.run(
-                        "pg_restore",
-                        List.of("--exit-on-error", "--dbname=" + local, dump),
-                        environment(settings.credentials().password(), task.local(database)),
-                        TIMEOUT);
-            } catch (PostgresException e) {
-                throw new UpgradeInvalidatedException("Cannot create the schema of database " + database + ": "
-                        + String.valueOf(e.getMessage()).replaceFirst("(?s)^\\[.*?] failed: ", ""));
-            }
-        } finally {
-            FileTree.delete(directory);
+    /** {@code pg_dump} neither creates nor drops this schema. */
+    private static void matchPublicSchema(AdminSession local, AdminSession peer) throws SQLException {
+        if (peer.value(HAS_PUBLIC_SCHEMA).isEmpty()) {
+            local.execute("DROP SCHEMA IF EXISTS public");
+        } else if (local.value(HAS_PUBLIC_SCHEMA).isEmpty()) {
+            local.execute("""
+                    CREATE SCHEMA public AUTHORIZATION pg_database_owner; GRANT USAGE ON SCHEMA public TO PUBLIC;
+                    COMMENT ON SCHEMA public IS 'standard public schema'""");
         }
     }
 
-    private static Map<String, String> environment(String password, AdminSession server) throws SQLException {
-        return Map.of(
-                "PGPASSWORD",
-                password,
-                "PGAPPNAME",
-                PostgresClient.APPLICATION_NAME,
-                "PGOPTIONS",
-                PostgresClient.sessionOptions(Catalog.majorVersion(server))
-                        + " -c role=none -c session_replication_role=replica -c synchronous_commit=off");
+    /** Creates the indexes, constraints and comments that the database lacks. Continues after an interruption. */
+    void complete(String database, int jobs) throws SQLException, PostgresException, InterruptedException, IOException {
+        task.local(database).rows(TERMINATE_EARLIER_RESTORE, PostgresClient.APPLICATION_NAME);
+        try (SchemaArchive archive = new SchemaArchive(task, binaries, database)) {
+            List<TableOfContents.Entry> entries = archive.dumpSource().afterRows(archive.dumpTarget());
+            if (!entries.isEmpty()) {
+                archive.restore(entries, jobs);
+            }
+        }
     }
 }

@@ -50,9 +50,6 @@ final class ServerInspector {
                 least(current_setting('max_logical_replication_workers')::int, current_setting('max_worker_processes')::int - 1
                     - (SELECT count(*) FROM pg_settings WHERE name = 'cron.database_name'))""";
 
-    private static final String UNVALIDATED_CHECKS =
-            "SELECT conname || ' on ' || conrelid::regclass FROM pg_constraint WHERE contype = 'c' AND NOT convalidated AND conrelid <> 0 ORDER BY 1";
-
     /** Selects the parameters, and the columns of system views, which a later version may have removed. */
     private static final String BUILT_INS = """
             SELECT 'parameter ' || lower(name) FROM pg_settings WHERE name !~ '\\.'
@@ -100,7 +97,7 @@ final class ServerInspector {
             for (List<String> database : main.rows(Catalog.DATABASES)) {
                 databases.add(inspectDatabase(database.getFirst(), database.get(1)));
             }
-            warnAboutOmissions(main);
+            warnAboutOmissions();
             Set<String> roles = new TreeSet<>(
                     main.values("SELECT rolname FROM pg_roles WHERE rolname !~ '^(pg|holdfast)_' AND oid <> 10"));
             roles.remove(server.settings().credentials().username());
@@ -157,12 +154,6 @@ final class ServerInspector {
                         "Database " + name + " has the schema " + UpgradeNames.NAME
                                 + " of an earlier upgrade. Remove its objects as the upgrade guide describes."));
             }
-            List<String> checks = session.values(UNVALIDATED_CHECKS);
-            if (!checks.isEmpty()) {
-                warnings.add(
-                        "In database " + name + ", the copy fails if a row violates one of the NOT VALID constraints "
-                                + Catalog.summarize(checks) + ".");
-            }
             warnings.addAll(Warnings.ofDatabase(session, name));
             for (List<String> use : session.rows(USED_BUILT_INS)) {
                 usedBuiltIns
@@ -184,15 +175,11 @@ final class ServerInspector {
         }
     }
 
-    private void warnAboutOmissions(AdminSession main) throws SQLException {
+    private void warnAboutOmissions() throws SQLException {
         try (AdminSession template = AdminSession.open(server.sqlClient(), "template1")) {
             if (!Catalog.isEmpty(template)) {
                 warnings.add("The objects in template1 are not copied.");
             }
-        }
-        if (main.value("SELECT to_regclass('pg_parameter_acl')").isPresent()
-                && main.value("SELECT 1 FROM pg_parameter_acl").isPresent()) {
-            warnings.add("Privileges on parameters are not copied. Repeat GRANT ... ON PARAMETER on the target.");
         }
     }
 

@@ -12,16 +12,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** The logical replication of one database from the other cluster to this one. */
 final class Subscription {
-
-    /** The key under which a publisher keeps the system identifier that ends the names of its table copy slots. */
-    static final String SUBSCRIBER = "subscriber";
-
-    /** A worker that fails is restarted at once, so the count of a permanent error rises quickly. */
-    private static final int MAX_COPY_ERRORS = 50;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
@@ -41,7 +34,7 @@ final class Subscription {
         this.local = task.local(database);
     }
 
-    private boolean exists() throws SQLException {
+    boolean exists() throws SQLException {
         return local.value("SELECT " + OWN).isPresent();
     }
 
@@ -57,28 +50,24 @@ final class Subscription {
         return slotName(task.peer(database), task.request().stream());
     }
 
-    /** Subscribes with an initial copy of all tables, unless the subscription exists. */
-    void startCopy() throws SQLException, PostgresException {
-        if (!exists()) {
-            AdminSession peer = task.peer(database);
-            new Guards(task, peer)
-                    .putState(
-                            SUBSCRIBER,
-                            local.value("SELECT system_identifier FROM pg_control_system()")
-                                    .orElseThrow());
-            // An interrupted CREATE SUBSCRIPTION can leave its slot behind.
-            peer.rows(
-                    "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ?",
-                    peerSlot());
-            create("");
-        }
+    /**
+     * Creates the slot of the initial copy on the source, in place of any earlier one.
+     *
+     * @param exporter a replication session, which keeps the snapshot until its next command
+     * @return the name of the snapshot that has exactly the transactions that the slot does not deliver
+     */
+    String createInitialSlot(AdminSession exporter) throws SQLException, PostgresException, InterruptedException {
+        new UpgradeRemoval(task).dropSlots(task.peer(database));
+        return exporter.rows("CREATE_REPLICATION_SLOT " + peerSlot() + " LOGICAL pgoutput EXPORT_SNAPSHOT")
+                .getFirst()
+                .get(2);
     }
 
-    /** Subscribes to the slot that the other cluster created during the cutover, unless the subscription exists. */
+    /** Subscribes to the slot of the initial copy or of the last cutover, unless the subscription exists. */
     void follow() throws SQLException, PostgresException, UpgradeInvalidatedException {
         if (!exists()) {
             requireSlot();
-            create(", create_slot = false, copy_data = false");
+            create();
         }
     }
 
@@ -86,12 +75,12 @@ final class Subscription {
      * Commits are asynchronous, because one worker that waits for standbys could not keep up with many clients. The
      * cutover flushes them, and requires a new data comparison after a failover.
      */
-    private void create(String options) throws SQLException, PostgresException {
+    private void create() throws SQLException, PostgresException {
         String conninfo = task.peerConninfo(database) + " password=" + LibpqQuoting.quote(task.password())
                 + ManagedSettings.KEEPALIVES;
         local.execute(
-                "CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (slot_name = %3$s, streaming = off%4$s)"
-                        .formatted(NAME, local.literal(conninfo), peerSlot(), options + applyAsSuperuser()));
+                "CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (slot_name = %3$s, streaming = off, create_slot = false, copy_data = false%4$s)"
+                        .formatted(NAME, local.literal(conninfo), peerSlot(), applyAsSuperuser()));
     }
 
     /**
@@ -110,41 +99,6 @@ final class Subscription {
         local.rows("""
                 SELECT pg_create_logical_replication_slot(?, 'pgoutput')
                 WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ?)""", slot, slot);
-    }
-
-    /**
-     * The state of the initial copy.
-     *
-     * @param errors how often a worker has failed
-     */
-    record CopyProgress(long copied, long tables, long errors) {}
-
-    CopyProgress copyProgress() throws SQLException {
-        List<String> row = local.rows("""
-                SELECT count(*) FILTER (WHERE srsubstate = 'r'), count(*),
-                    (SELECT coalesce(sum(sync_error_count + apply_error_count), 0) FROM pg_stat_subscription_stats WHERE subid = %1$s)
-                FROM pg_subscription_rel WHERE srsubid = %1$s""".formatted(OWN)).getFirst();
-        return new CopyProgress(Long.parseLong(row.get(0)), Long.parseLong(row.get(1)), Long.parseLong(row.get(2)));
-    }
-
-    /** Waits until every table has been copied, and passes on the progress. */
-    void awaitCopy(Consumer<CopyProgress> listener)
-            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
-        CopyProgress lastAdvance = copyProgress();
-        for (CopyProgress now = lastAdvance; now.copied() < now.tables(); now = copyProgress()) {
-            listener.accept(now);
-            requireSlot();
-            if (now.copied() > lastAdvance.copied()) {
-                lastAdvance = now;
-            } else if (now.errors() - lastAdvance.errors() > MAX_COPY_ERRORS) {
-                throw new UpgradeInvalidatedException(
-                        "The copy of database " + database + " keeps failing. " + lastError());
-            }
-            // An idle apply worker would start the next table only once per second.
-            writeMarker(task.peer(database));
-            task.sleep(Duration.ofMillis(100));
-        }
-        listener.accept(copyProgress());
     }
 
     /** Checks that the replication can deliver every change, and returns its lag in bytes. */
@@ -168,7 +122,8 @@ final class Subscription {
         }
     }
 
-    private long requireSlot() throws SQLException, PostgresException, UpgradeInvalidatedException {
+    /** Checks that the publisher has kept every change, and returns the lag in bytes. */
+    long requireSlot() throws SQLException, PostgresException, UpgradeInvalidatedException {
         String slot = peerSlot();
         List<List<String>> rows = task.peer(database).rows("""
                 SELECT wal_status, coalesce(pg_current_wal_lsn() - confirmed_flush_lsn, 0)::bigint

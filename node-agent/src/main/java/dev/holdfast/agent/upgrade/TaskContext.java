@@ -7,7 +7,6 @@ import dev.holdfast.agent.postgres.LibpqQuoting;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.agent.postgres.process.LocalServer;
-import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.api.upgrade.UpgradeTask;
 import dev.holdfast.api.upgrade.UpgradeTaskRequest;
 import dev.holdfast.model.network.Endpoint;
@@ -87,7 +86,7 @@ final class TaskContext {
     /** Returns the task's session in a database of this node. */
     AdminSession local(String database) throws SQLException {
         if (!localSessions.containsKey(database)) {
-            localSessions.put(database, open(server.sqlClient(), database));
+            localSessions.put(database, openLocal(database));
         }
         return requireNonNull(localSessions.get(database));
     }
@@ -100,11 +99,21 @@ final class TaskContext {
         return requireNonNull(peerSessions.get(database));
     }
 
+    /** Opens an additional session on this node. */
+    AdminSession openLocal(String database) throws SQLException {
+        return register(AdminSession.open(server.sqlClient(), database));
+    }
+
+    /** Opens a session on the other cluster's primary that also accepts replication commands. */
+    AdminSession openPeerForReplication(String database) throws SQLException, PostgresException {
+        return register(AdminSession.openForReplication(server.clientFor(peerAddress(), NAME, password()), database));
+    }
+
     /** Opens an additional session on the other cluster's primary. */
     AdminSession openPeer(String database) throws SQLException, PostgresException {
         AdminSession session;
         try {
-            session = open(server.clientFor(peerAddress(), NAME, password()), database);
+            session = register(AdminSession.open(server.clientFor(peerAddress(), NAME, password()), database));
         } catch (SQLException e) {
             String hint = "28000".equals(e.getSQLState())
                     ? ". Add this node's address to holdfast.agent.postgres.replication-networks there"
@@ -117,8 +126,7 @@ final class TaskContext {
         return session;
     }
 
-    private AdminSession open(PostgresClient client, String database) throws SQLException {
-        AdminSession session = AdminSession.open(client, database);
+    private AdminSession register(AdminSession session) throws SQLException {
         opened.add(session);
         if (aborted) {
             session.close();

@@ -67,6 +67,9 @@ public final class UpgradeRemoval {
     /** The role is created first and dropped last, so a server without it has nothing to remove. */
     private static final String HAS_ROLE = "EXISTS (SELECT FROM pg_roles WHERE rolname = '" + NAME + "' AND rolsuper)";
 
+    /** The key under which version 0.1.0 keeps the system identifier that ends the names of its table copy slots. */
+    private static final String SUBSCRIBER = "subscriber";
+
     private final TaskContext task;
 
     UpgradeRemoval(TaskContext task) {
@@ -150,7 +153,7 @@ public final class UpgradeRemoval {
     /** Drops the upgrade's slots in the session's database, and disconnects their subscriber. */
     void dropSlots(AdminSession session) throws SQLException, InterruptedException {
         Guards guards = new Guards(task, session);
-        Optional<String> subscriber = guards.areInstalled() ? guards.state(Subscription.SUBSCRIBER) : Optional.empty();
+        Optional<String> subscriber = guards.areInstalled() ? guards.state(SUBSCRIBER) : Optional.empty();
         String pattern = "^" + SLOT_PREFIX
                 + subscriber.map(id -> "|^pg_\\d+_sync_\\d+_" + id + "$").orElse("");
         while (!session.rows("""

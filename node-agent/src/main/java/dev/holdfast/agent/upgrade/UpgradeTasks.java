@@ -6,13 +6,12 @@ import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.api.upgrade.UpgradeObstacle;
+import dev.holdfast.api.upgrade.UpgradeTask;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.Collectors;
 import org.postgresql.util.PasswordUtil;
@@ -35,6 +34,9 @@ final class UpgradeTasks {
     private static final int MAX_REFRESH_ROUNDS = 3;
 
     private static final int FIRST_VERSION_WITH_TRANSACTION_TIMEOUT = 17;
+
+    /** The key that a database of the target has once all its rows are copied. */
+    private static final String ROWS_COPIED = "rows copied";
 
     private final TaskContext task;
     private final PostgresBinaries binaries;
@@ -126,27 +128,33 @@ final class UpgradeTasks {
                         .collect(Collectors.joining()));
     }
 
+    /** Copies one database at a time, so that the source keeps a snapshot and WAL only for that one. */
     private String copyData()
-            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
-        task.report("Creating the replication slots, which waits for the transactions that are open on the source.");
-        Map<String, Subscription.CopyProgress> progress = new ConcurrentHashMap<>();
-        task.forEachDatabase(database -> {
-            guards(database).requireSubscriber(database);
+            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException, IOException {
+        int jobs = Integer.parseInt(task.local(TaskContext.MAIN_DATABASE)
+                .value("SELECT greatest(current_setting('max_sync_workers_per_subscription')::int, 1)")
+                .orElseThrow());
+        for (String database : task.databases()) {
+            Guards guards = guards(database);
+            guards.requireSubscriber(database);
             Subscription subscription = new Subscription(task, database);
-            subscription.startCopy();
-            progress.put(database, subscription.copyProgress());
-        });
-        task.forEachDatabase(database -> new Subscription(task, database).awaitCopy(now -> {
-            progress.put(database, now);
-            long copied = progress.values().stream()
-                    .mapToLong(Subscription.CopyProgress::copied)
-                    .sum();
-            long tables = progress.values().stream()
-                    .mapToLong(Subscription.CopyProgress::tables)
-                    .sum();
-            task.report("Copied " + 10 * copied / Math.max(1, tables) * 10 + "% of the tables.");
-        }));
-        return "Copied all tables.";
+            if (subscription.exists()) {
+                continue;
+            }
+            if (guards.state(ROWS_COPIED).isEmpty()) {
+                new TableCopy(task, database).run(jobs);
+                guards.putState(ROWS_COPIED, "true");
+            }
+            subscription.requireSlot();
+            task.report("Building the indexes and constraints of database " + database + ".");
+            new SchemaCopy(task, binaries).complete(database, jobs);
+            new DefinitionComparison(task, database).acceptVersionDifferences();
+            guards.replaceBaseline();
+            // The slot advances from now on, so a failover must not return to a state that precedes it.
+            awaitStandbys(database);
+            subscription.follow();
+        }
+        return "Copied all tables, and built their indexes.";
     }
 
     private String monitor() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
@@ -181,6 +189,10 @@ final class UpgradeTasks {
         new GlobalObjects(task).copy();
         task.forEachDatabase(database -> {
             requireReplicable(database);
+            Optional<String> differences = new DefinitionComparison(task, database).describeDifferences();
+            if (differences.isPresent()) {
+                throw new PostgresException(differences.get());
+            }
             // An application can refresh a view again while this cluster is refreshing it.
             int round = 0;
             do {
@@ -219,6 +231,10 @@ final class UpgradeTasks {
     /** Also waits until the synchronous standbys have everything that was applied before. */
     private void copySequencesDurably(String database) throws SQLException, PostgresException {
         new UnreplicatedData(task, database).copySequences();
+        awaitStandbys(database);
+    }
+
+    private void awaitStandbys(String database) throws SQLException, PostgresException {
         guards(database).begin();
         task.report("Waiting for the synchronous standbys of " + task.request().node() + ".");
         guards(database).commitDurably();
@@ -266,17 +282,28 @@ final class UpgradeTasks {
 
     /** Checks that this database can get everything that the publisher's has, and returns its lag in bytes. */
     private long requireReplicable(String database)
-            throws SQLException, PostgresException, UpgradeInvalidatedException {
+            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
         AdminSession peer = task.peer(database);
         guards(database).requireSubscriber(database);
         long lag = new Subscription(task, database).requireIntact();
-        guards(database).requireIntact(database, "subscriber");
         Guards publisher = new Guards(task, peer);
         if (!publisher.areInstalled()) {
             throw new UpgradeInvalidatedException(
                     "Database " + database + " on the serving cluster has no schema " + NAME);
         }
-        publisher.requireIntact(database, "serving cluster");
+        try {
+            guards(database).requireIntact(database, "subscriber");
+            publisher.requireIntact(database, "serving cluster");
+        } catch (UpgradeInvalidatedException e) {
+            // Finding the objects would prolong the pause.
+            if (task.request().task() == UpgradeTask.CATCH_UP) {
+                throw e;
+            }
+            throw new UpgradeInvalidatedException(e.getMessage() + ". "
+                    + new DefinitionComparison(task, database)
+                            .describeDifferences()
+                            .orElse(""));
+        }
         List<UpgradeObstacle> obstacles = new ArrayList<>(Obstacles.ofPublisher(peer, database));
         obstacles.addAll(Obstacles.ofSubscriber(task.local(database), database));
         if (!obstacles.isEmpty()) {

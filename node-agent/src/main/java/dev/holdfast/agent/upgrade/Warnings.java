@@ -56,6 +56,11 @@ final class Warnings {
                     "the constraints %s call functions that may read other tables. The copy fails if they reject an"
                             + " old row, or a row that arrives before those tables. To avoid that, add them again as"
                             + " NOT VALID, which still checks every new row"),
+            // The publisher does not check a value that an update leaves unchanged, but the subscriber does.
+            new Rule(
+                    "SELECT conname || ' on ' || contypid::regtype FROM pg_constraint WHERE NOT convalidated AND contypid <> 0",
+                    "updating a row that violates one of the NOT VALID domain constraints %s stops the replication."
+                            + " Correct such rows, and run ALTER DOMAIN ... VALIDATE CONSTRAINT"),
             new Rule(
                     FUNCTIONS + " AND probin IS NOT NULL",
                     "the C functions %s belong to no extension. Install their libraries on all nodes of the target"),

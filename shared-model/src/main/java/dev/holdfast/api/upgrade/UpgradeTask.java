@@ -9,7 +9,7 @@ public enum UpgradeTask {
     PREPARE,
     /** On the target: copies roles, databases and schemas, and rejects writes. */
     COPY_SCHEMA,
-    /** On the target: subscribes, and waits until every table has been copied. */
+    /** On the target: copies the rows, builds the indexes and constraints, and subscribes. */
     COPY_DATA,
     /** On the target: collects planner statistics. */
     ANALYZE,
@@ -17,7 +17,7 @@ public enum UpgradeTask {
     MONITOR,
     /** On the subscriber: compares every table with the publisher's at one point in its history. */
     COMPARE,
-    /** On the subscriber: catches up while the publisher accepts writes, so that little is left for the pause. */
+    /** On the subscriber: compares the definitions, and catches up so that little is left for the pause. */
     SYNCHRONIZE,
     /** On the publisher: waits briefly for write transactions, ends all client sessions, and rejects writes. */
     FENCE,

@@ -42,7 +42,20 @@ public final class AdminSession implements AutoCloseable {
      * @throws SQLException if the server is unreachable or refuses the session
      */
     public static AdminSession open(PostgresClient client, String database) throws SQLException {
-        AdminSession session = new AdminSession(client.connect(database, SOCKET_TIMEOUT));
+        return configure(client.connect(database, SOCKET_TIMEOUT));
+    }
+
+    /**
+     * Like {@link #open}, for a session that also accepts the commands of the replication protocol.
+     *
+     * @throws SQLException if the server is unreachable, refuses the session or has no free WAL sender
+     */
+    public static AdminSession openForReplication(PostgresClient client, String database) throws SQLException {
+        return configure(client.connectForReplication(database, SOCKET_TIMEOUT));
+    }
+
+    private static AdminSession configure(Connection connection) throws SQLException {
+        AdminSession session = new AdminSession(connection);
         try {
             session.execute(SETTINGS);
             return session;

@@ -431,10 +431,14 @@ public final class PostgresClient implements AutoCloseable {
      * @throws SQLException if the server is unreachable, or refuses the session because it has no free WAL sender
      */
     public Connection connectForReplication(Duration readTimeout) throws SQLException {
+        return connectForReplication(DATABASE, readTimeout);
+    }
+
+    Connection connectForReplication(String database, Duration readTimeout) throws SQLException {
         Properties properties = textProperties();
         properties.setProperty("replication", "database");
         properties.setProperty("preferQueryMode", "simple");
-        return open(jdbcUrl(DATABASE), properties, readTimeout);
+        return open(jdbcUrl(database), properties, readTimeout);
     }
 
     /**
