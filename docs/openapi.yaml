@@ -10328,6 +10328,11 @@ components:
           items:
             type: "string"
           description: "Conditions that need attention in either repository. Empty if there are none."
+        clockSkews:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ClockSkewPeriod"
+          description: "Periods in which the primary's clock was wrong, oldest first. A restore to a time in one of them can be refused, even inside a window."
       description: "The backups of a cluster and the periods to which it can be restored."
     BackupStatusRepositoryStatus:
       type: "object"
@@ -10547,6 +10552,27 @@ components:
           x-max-duration: "3650d"
           description: "Remaining certificate lifetime below which the check fails. Disabled by default."
       description: "A merge patch of `CertificateCheck`. `null` resets a field."
+    ClockSkewPeriod:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The primary."
+        from:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last measurement without this offset, by the store's clock."
+        until:
+          type: "string"
+          format: "date-time"
+          description: "Time of the first measurement without it again. Absent while it lasts."
+        offset:
+          type: "string"
+          example: "500ms"
+          description: "How far the primary's clock was ahead. Negative if it was behind."
+      description: "A period in which the primary's clock differed from the store's, so that its commits have wrong timestamps."
     ClusterPatch:
       oneOf:
       - $ref: "#/components/schemas/HttpClusterPatch"
@@ -12512,6 +12538,7 @@ components:
           - "DRIFT"
           - "COMMAND_FAILING"
           - "TASK_FAILING"
+          - "CLOCK_SKEW"
           - "UNKNOWN_PROBLEM"
           - "DURABILITY_WEAKENED"
           - "FAILURE_DOMAIN_DEGRADED"
@@ -14736,6 +14763,7 @@ components:
           - "REPLICATION_SLOT"
           - "DATA_MISSING"
           - "TASK_FAILING"
+          - "CLOCK_SKEW"
           - "UNKNOWN"
           description: "Kind of problem."
         description:
@@ -16797,7 +16825,7 @@ components:
         until:
           type: "string"
           format: "date-time"
-          description: "Latest target time, which is that of the last archived commit."
+          description: "Latest target time, which is that of the last archived commit, unless a tablespace ends the window."
         fromLsn:
           type: "string"
           example: "16/B374D848"

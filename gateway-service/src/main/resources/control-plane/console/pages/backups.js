@@ -51,6 +51,16 @@ export function backupsPage({ id, status, parameters }) {
   `;
 }
 
+/** Names the newest period of clock skew, if it reaches into a window. */
+function clockSkewNotice({ clockSkews = [], windows }) {
+  const skew = clockSkews.at(-1);
+  if (!skew || (skew.until && !windows.some(({ from }) => Date.parse(from) <= Date.parse(skew.until)))) {
+    return undefined;
+  }
+  const period = `from ${formatTime(skew.from)} ${skew.until ? `to ${formatTime(skew.until)}` : "on"}`;
+  return notice("warning", `The clock of ${skew.node} was wrong ${period}. A restore to such a time may need an LSN.`);
+}
+
 function details(status, parameters) {
   const { cluster, problems, running, secondRepository: second } = status;
   const recent = query(`/restores?cluster=${cluster}&limit=5`);
@@ -67,6 +77,7 @@ function details(status, parameters) {
         html`${link("operations", running.operation, label(running.type))}${jobProgress(running.progress)}`,
       )
     }
+    ${clockSkewNotice(status)}
     ${card("Recoverable window", ifListed(status, recoveryWindows))}
     ${card("Repository", repository(status))}
     ${card("Backups", ifListed(status, firstBackups))}

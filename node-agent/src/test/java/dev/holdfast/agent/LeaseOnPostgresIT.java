@@ -25,6 +25,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.Awaitility;
@@ -200,7 +201,8 @@ class LeaseOnPostgresIT {
                     current.last());
             PrimaryLease lease = new PrimaryLease(
                     new BootClock(), Files.createDirectory(directory.resolve("lease")), a.data(), "this one");
-            PostgresCommandHandler handler = new PostgresCommandHandler(a.bean(PostgresEngine.class), lease);
+            PostgresCommandHandler handler =
+                    new PostgresCommandHandler(a.bean(PostgresEngine.class), lease, InstantSource.system());
             AgentCommand command = a.command(1, 3, new CommandAction.Synchronize(SyncQuorum.NONE));
 
             assertThatThrownBy(() -> handler.execute(command, leased)).hasMessageContaining("without a valid lease");

@@ -232,7 +232,7 @@ class RestoreOnPostgresIT {
         BackupLocation location = inDirectory();
         try (BackupNode source = new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), "").create(location);
                 BackupNode copy = new BackupNode("db-2", directory, TestPostgresBinaries.binDir(), "")) {
-            source.backUp(location, BackupType.FULL);
+            String label = source.backUp(location, BackupType.FULL).label();
             assertThat(source.api().configureArchive(location).hasTablespaces()).contains(false);
             source.agent.sql(
                     "CREATE TABLESPACE other LOCATION '" + Files.createDirectory(directory.resolve("other")) + "'");
@@ -241,7 +241,9 @@ class RestoreOnPostgresIT {
 
             assertThat(source.api().configureArchive(location).hasTablespaces()).contains(true);
             assertThat(source.fail(location, BackupNode.stage(LATEST))).contains("tablespaces");
-            assertThat(copy.fail(location, BackupNode.stage(LATEST))).contains("could not create symbolic link");
+            assertThat(copy.fail(location, BackupNode.stage(LATEST))).contains("tablespaces");
+            assertThat(copy.fail(location, BackupNode.stage(LATEST.withBackup(Optional.of(label)))))
+                    .contains("could not create symbolic link");
         }
     }
 }

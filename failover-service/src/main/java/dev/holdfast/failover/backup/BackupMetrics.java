@@ -18,13 +18,16 @@ final class BackupMetrics {
 
     private final MeterRegistry registry;
     private final Map<ClusterId, BackupStatus> statuses = new ConcurrentHashMap<>();
+    private final Map<ClusterId, Instant> lastCompletions = new ConcurrentHashMap<>();
     private final Map<ClusterId, List<Gauge>> gauges = new ConcurrentHashMap<>();
 
     BackupMetrics(MeterRegistry registry) {
         this.registry = registry;
     }
 
-    void update(BackupStatus status) {
+    void update(BackupStatus status, Instant now) {
+        lastCompletions.put(
+                status.cluster(), Backup.lastCompletion(status.backups(), now).orElse(Instant.EPOCH));
         statuses.put(status.cluster(), status);
         gauges.computeIfAbsent(status.cluster(), this::register);
     }
@@ -32,17 +35,14 @@ final class BackupMetrics {
     void remove(ClusterId cluster) {
         Optional.ofNullable(gauges.remove(cluster)).ifPresent(removed -> removed.forEach(registry::remove));
         statuses.remove(cluster);
+        lastCompletions.remove(cluster);
     }
 
     private List<Gauge> register(ClusterId cluster) {
         return List.of(
                 Gauge.builder(
                                 "holdfast.backups.last.completed",
-                                time(
-                                        cluster,
-                                        status -> status.backups().stream()
-                                                .filter(backup -> !backup.corrupt())
-                                                .map(Backup::completedAt)))
+                                time(cluster, _ -> Stream.ofNullable(lastCompletions.get(cluster))))
                         .description(
                                 "Unix time at which the newest backup that is not corrupt ended; 0 if none is known")
                         .baseUnit("seconds")

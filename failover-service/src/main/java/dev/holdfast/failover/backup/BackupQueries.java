@@ -6,15 +6,18 @@ import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.backup.BackupStatus.RepositoryStatus;
+import dev.holdfast.failover.clock.ClockHistory;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.Operations;
@@ -59,7 +62,8 @@ public final class BackupQueries {
             BackupState state,
             Optional<Operation> active,
             Optional<Operation> lastBackup,
-            Optional<Operation> lastVerification) {
+            Optional<Operation> lastVerification,
+            List<ClockSkewPeriod> clockSkews) {
 
         private static final int RECENT_OPERATIONS = 50;
 
@@ -70,7 +74,8 @@ public final class BackupQueries {
                     BackupState.of(view, id),
                     Operations.lockHolder(view, BackupOperations.locks(id)),
                     lastEnded(view, id, repository, BackupOperations.BACKUP),
-                    lastEnded(view, id, repository, BackupOperations.VERIFICATION));
+                    lastEnded(view, id, repository, BackupOperations.VERIFICATION),
+                    ClockHistory.of(view, id).periods());
         }
 
         private static Optional<Operation> lastEnded(
@@ -138,7 +143,8 @@ public final class BackupQueries {
                         .active()
                         .map(operation -> new BackupStatus.RunningBackup(
                                 operation.id(), operation.type(), jobs.progress(operation, nodes))),
-                problems);
+                problems,
+                stored.getFirst().clockSkews());
     }
 
     private RepositoryStatus statusOf(StoredBackups stored) {
@@ -174,7 +180,11 @@ public final class BackupQueries {
         if (hasTablespaces) {
             problems.add(TABLESPACES);
         }
+        // Read after the listing, so that nothing in it can be later unless a clock is wrong.
+        Instant now = store.read(StateView::now);
+        findMisdatedBackup(catalog, now).ifPresent(problems::add);
         RecoveryPlanner planner = new RecoveryPlanner(hasTablespaces ? BackupCatalog.EMPTY : catalog, history);
+        planner.findTablespaceProblem().ifPresent(problems::add);
         boolean isWalReadable = catalog.walErrors().isEmpty();
         return new RepositoryStatus(
                 location.repository().location(),
@@ -183,12 +193,25 @@ public final class BackupQueries {
                         .map(ArchiveStatus::pendingSegments),
                 listedAt,
                 catalog.backups(),
-                planner.windows(),
+                planner.windows().stream()
+                        .flatMap(window -> window.endingBy(now).stream())
+                        .toList(),
                 planner.furthestPlan()
                         .filter(_ -> planner.currentTimeline().isPresent())
-                        .map(plan -> archivedUntil(plan, isWalReadable, stored.cluster())),
+                        .map(plan -> archivedUntil(plan, isWalReadable, stored.cluster()))
+                        .map(until -> until.isAfter(now.plus(ClockSkew.TOLERANCE)) ? now : until),
                 stored.state().lastVerificationOf(stored.repository()),
                 problems);
+    }
+
+    /** Such a backup does not count as recent, and it opens no window. */
+    private static Optional<String> findMisdatedBackup(BackupCatalog catalog, Instant now) {
+        return catalog.backups().reversed().stream()
+                .findFirst()
+                .filter(backup -> backup.isDatedAfter(now))
+                .map(backup ->
+                        "The newest backup, %s, is dated in the future (%s). Synchronize the clocks, and take a backup."
+                                .formatted(backup.label(), backup.completedAt()));
     }
 
     private static BackupLocation locationOf(ClusterSnapshot cluster, RepositoryName repository) {

@@ -116,8 +116,8 @@ final class BackupReconciler implements Reconciler<ClusterId> {
             return disable(id, cluster, context);
         }
         BackupStatus status = queries.status(id);
-        metrics.update(status);
         Instant now = store.read(StateView::now);
+        metrics.update(status, now);
         signals.update(status, settings.get().schedule(), now);
         if (status.problems().isEmpty()) {
             problemsSince.remove(id);

@@ -39,11 +39,7 @@ final class BackupSignals implements SignalSource {
         signals.add(Signal.of(
                 AlertType.VERIFICATION_FAILED, labels, summarize(status, problems.getOrDefault(true, List.of()))));
         status.repositories().values().stream()
-                .flatMap(repository -> repository.backups().stream()
-                        .filter(backup -> !backup.corrupt())
-                        .map(Backup::completedAt)
-                        .max(Comparator.naturalOrder())
-                        .stream())
+                .flatMap(repository -> Backup.lastCompletion(repository.backups(), now).stream())
                 .min(Comparator.naturalOrder())
                 .ifPresent(newest -> signals.add(new Signal(
                         AlertType.BACKUP_STALE,

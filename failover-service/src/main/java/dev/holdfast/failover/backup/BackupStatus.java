@@ -2,6 +2,7 @@ package dev.holdfast.failover.backup;
 
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
@@ -33,6 +34,8 @@ import java.util.Optional;
  * @param secondRepository state of the second repository, if one is declared
  * @param running backup, verification or deletion in progress, if any
  * @param problems conditions that need attention in either repository. Empty if there are none.
+ * @param clockSkews periods in which the primary's clock was wrong, oldest first. A restore to a time in one of them can
+ *     be refused, even inside a window.
  */
 @RecordBuilder
 public record BackupStatus(
@@ -47,7 +50,8 @@ public record BackupStatus(
         Optional<VerificationReport> lastVerification,
         Optional<RepositoryStatus> secondRepository,
         Optional<RunningBackup> running,
-        List<String> problems)
+        List<String> problems,
+        List<ClockSkewPeriod> clockSkews)
         implements BackupStatusBuilder.With {
 
     /**

@@ -7,7 +7,9 @@ import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.clock.ClockHistory;
 import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -57,6 +59,7 @@ final class RestoreRules implements OperationRules<StepCall> {
     private final Optional<ClusterSnapshot> cluster;
     private final Optional<ClusterSnapshot> source;
     private final Optional<BackupLocation> sourceLocation;
+    private final List<ClockSkewPeriod> clockSkews;
 
     RestoreRules(RestoreClients clients, StateView view, StepGraph graph, StepCalls calls) {
         this.clients = clients;
@@ -68,6 +71,7 @@ final class RestoreRules implements OperationRules<StepCall> {
                 view.clusterSnapshot(id).filter(found -> found.cluster().spec().hasAgents());
         this.source = id.equals(parameters.source()) ? cluster : view.clusterSnapshot(parameters.source());
         this.sourceLocation = BackupOperations.sourceLocation(view, id, parameters.source());
+        this.clockSkews = ClockHistory.of(view, parameters.source()).affecting(parameters.target());
     }
 
     @Override
@@ -246,7 +250,8 @@ final class RestoreRules implements OperationRules<StepCall> {
                 parameters.reservedTimeline(),
                 own,
                 declared.spec().as(PostgresClusterSpec.class).orElseThrow().parameters(),
-                source.flatMap(BackupOperations::history).map(known -> known.identifiedBy(otherSourceIdentifier())));
+                source.flatMap(BackupOperations::history).map(known -> known.identifiedBy(otherSourceIdentifier())),
+                clockSkews.isEmpty() ? Optional.empty() : Optional.of(clockSkews));
         return JobClient.toResult(
                 node, clients.jobs().run(node, recoveryJob(), sourceLocation.get(), action, LONG_TIMEOUT));
     }

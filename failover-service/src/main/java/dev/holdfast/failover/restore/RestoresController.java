@@ -11,8 +11,10 @@ import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.backup.BackupQueries;
+import dev.holdfast.failover.clock.ClockHistory;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.RepositoryName;
@@ -168,7 +170,6 @@ class RestoresController {
         });
         // A copy can be inspected while other nodes are down. The approval checks them.
         requireAgents(request.pauses() ? List.of(input.node()) : input.nodes());
-        RestoreListings listings = RestoreListings.of(jobs, input.node(), input.location());
         Optional<AgentReport> source = input.sourcePrimary().flatMap(this::reportOf);
         Map<RepositoryName, ArchiveStatus> archives = new EnumMap<>(RepositoryName.class);
         input.sourcePrimary()
@@ -181,15 +182,34 @@ class RestoresController {
                 .anyMatch(status -> status.hasTablespaces().orElse(false))) {
             rejectTablespaces(request, dryRun);
         }
-        return listings.plan(
-                input.history().map(known -> known.identifiedBy(source.flatMap(AgentReport::systemIdentifier))),
-                request.target(),
-                name -> source.filter(report -> mayHaveWritten(report, request.target()))
-                                .isPresent()
-                        && Optional.ofNullable(archives.get(name))
-                                .filter(ArchiveStatus::works)
-                                .isPresent(),
-                dryRun);
+        if (dryRun) {
+            requireCorrectClock(request);
+        }
+        // Listed last, because the primary records a change of its tablespaces when it reports its archive status.
+        return RestoreListings.of(jobs, input.node(), input.location())
+                .plan(
+                        input.history().map(known -> known.identifiedBy(source.flatMap(AgentReport::systemIdentifier))),
+                        request.target(),
+                        name -> source.filter(report -> mayHaveWritten(report, request.target()))
+                                        .isPresent()
+                                && Optional.ofNullable(archives.get(name))
+                                        .filter(ArchiveStatus::works)
+                                        .isPresent(),
+                        dryRun);
+    }
+
+    /** Only the WAL shows whether the skew changes the result, so the restore itself is attempted. */
+    private void requireCorrectClock(RestoreRequest request) {
+        for (ClockSkewPeriod period : store.read(view -> ClockHistory.of(view, request.sourceCluster()))
+                .periods()) {
+            if (request.target().time().filter(period::contains).isPresent()) {
+                throw ProblemException.ofField(
+                        NOT_RECOVERABLE,
+                        "target.time",
+                        "may be ambiguous. " + period.describe() + " If it is, the restore fails before it changes"
+                                + " anything, and names the LSNs to choose from.");
+            }
+        }
     }
 
     /** Another cluster can be restored to a point before the first tablespace, but only replay shows where that is. */

@@ -51,7 +51,8 @@ class BackupSignalsTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of(BackupQueries.VERIFICATION_FAILED + "A file is damaged.")),
+                        List.of(BackupQueries.VERIFICATION_FAILED + "A file is damaged."),
+                        List.of()),
                 BackupSchedule.DEFAULT,
                 NEWEST);
         assertThat(signals.signals())

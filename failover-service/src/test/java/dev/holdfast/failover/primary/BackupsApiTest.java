@@ -156,7 +156,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
     void archiveOfIdleDatabaseIsCurrentOnlyIfPrimaryConfirmsIt() throws Exception {
         startWithBackups(BACKUPS);
         repository().add(BackupType.FULL, Optional.empty());
-        Instant confirmed = CLUSTERS.now().plusSeconds(3600);
+        Instant confirmed = CLUSTERS.now();
         BackupStatus unconfirmed = queries.status(db);
         assertThat(unconfirmed.archivedUntil())
                 .contains(unconfirmed.windows().getLast().until());
@@ -164,6 +164,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
         repository().completeUntil = Optional.of(confirmed);
 
         assertThat(queries.status(db).archivedUntil()).contains(confirmed);
+        repository().completeUntil = Optional.of(confirmed.plusSeconds(3600));
+        assertThat(queries.status(db).archivedUntil().orElseThrow()).isBeforeOrEqualTo(CLUSTERS.now());
         finish(accepted(postAs("operate", "/backups/verifications", "")));
         VerificationReport report = queries.status(db).lastVerification().orElseThrow();
         assertThat(report.archivedUntil()).contains(report.startedAt());

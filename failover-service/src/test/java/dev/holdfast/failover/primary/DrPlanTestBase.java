@@ -352,6 +352,7 @@ abstract class DrPlanTestBase {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 

@@ -16,6 +16,7 @@ import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RepositoryName;
+import dev.holdfast.model.backup.TablespaceUse;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.backup.WalRange;
@@ -56,6 +57,7 @@ final class FakeBackupAgent implements BackupAgentApi {
         /** Only the agents that have been configured can tell that from a new repository. */
         volatile boolean isUnmounted;
 
+        final List<TablespaceUse> tablespaces = new CopyOnWriteArrayList<>();
         volatile boolean hasTablespaces;
         volatile boolean hasInvalidPages;
         volatile Optional<String> error = Optional.empty();
@@ -122,7 +124,8 @@ final class FakeBackupAgent implements BackupAgentApi {
                                     new Lsn((backups.size() + 1) * BackupCatalog.DEFAULT_SEGMENT_SIZE),
                                     clock.instant().minusSeconds(10))),
                             List.of(),
-                            List.of());
+                            List.of(),
+                            tablespaces);
         }
     }
 

@@ -17,10 +17,13 @@ import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.TablespaceUse;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -291,6 +294,32 @@ class RestoresApiTest extends RecoveryApiTestBase {
                     .andExpect(jsonPath("$.code").value("target-not-recoverable"))
                     .andExpect(content().string(containsString("tablespaces")));
         }
+    }
+
+    @Test
+    void reportsDroppedTablespaceUntilNextBackup() throws Exception {
+        startCluster();
+        Backup backup = repository().backups.getFirst();
+        Lsn seenWithout = new Lsn(backup.stopLsn().value() + 100);
+        repository()
+                .tablespaces
+                .add(new TablespaceUse(
+                        1, seenWithout, backup.completedAt().plusSeconds(5), new Lsn(seenWithout.value() + 100)));
+
+        read(path("/backups"))
+                .andExpect(jsonPath("$.windows[0].untilLsn").value(seenWithout.toString()))
+                .andExpect(jsonPath("$.archivedUntil").doesNotExist())
+                .andExpect(jsonPath("$.problems[0]", containsString("Take a full backup")));
+        mvc.perform(request("?dryRun=true", ""))
+                .andExpect(jsonPath("$.code").value("target-not-recoverable"))
+                .andExpect(content().string(containsString("had a tablespace")));
+
+        repository().add(BackupType.FULL, Optional.empty());
+
+        read(path("/backups"))
+                .andExpect(jsonPath("$.archivedUntil").exists())
+                .andExpect(jsonPath("$.problems").isEmpty());
+        mvc.perform(request("?dryRun=true", "")).andExpect(status().isOk());
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
@@ -76,15 +77,43 @@ final class ArchivedWal implements AutoCloseable {
      */
     SegmentScan scan(LongFunction<String> names, long segment, long lastSegment, Instant limit, Predicate<Lsn> mayEndAt)
             throws IOException, PostgresException, InterruptedException {
+        SegmentScan scan = read(names, segment, lastSegment, limit, _ -> {});
+        requireValid(names.apply(segment), scan, mayEndAt);
+        return scan;
+    }
+
+    /**
+     * Returns the commits that start in a segment, up to any invalid record.
+     *
+     * @throws PostgresException if the segment cannot be fetched
+     */
+    List<SegmentScan.Commit> readCommits(LongFunction<String> names, long segment, long lastSegment)
+            throws IOException, PostgresException, InterruptedException {
+        List<SegmentScan.Commit> commits = new ArrayList<>();
+        read(names, segment, lastSegment, Instant.MAX, commit -> {
+            // A segment is scanned again if its last record continues in the next one.
+            if (commits.isEmpty() || commits.getLast().start().isBefore(commit.start())) {
+                commits.add(commit);
+            }
+        });
+        return commits;
+    }
+
+    private SegmentScan read(
+            LongFunction<String> names,
+            long segment,
+            long lastSegment,
+            Instant limit,
+            Consumer<SegmentScan.Commit> commits)
+            throws IOException, PostgresException, InterruptedException {
         List<String> fetched = new ArrayList<>();
         try {
             SegmentScan scan;
             do {
                 fetched.add(names.apply(segment + fetched.size()));
                 fetch(fetched.getLast());
-                scan = SegmentScan.of(directory, fetched, new Lsn(segment * segmentSize), limit);
+                scan = SegmentScan.of(directory, fetched, new Lsn(segment * segmentSize), limit, commits);
             } while (scan.ending() == SegmentScan.Ending.CONTINUED && segment + fetched.size() <= lastSegment);
-            requireValid(fetched.getFirst(), scan, mayEndAt);
             return scan;
         } finally {
             for (String name : fetched) {

@@ -49,6 +49,7 @@ class BackupController {
     private final Repositories repositories;
     private final SharedListings listings;
     private final WalArchive archive;
+    private final TablespaceMonitor tablespaces;
     private final CommitSampler commits;
     private final BackupJobs jobs;
     private final RestorePreview preview;
@@ -58,6 +59,7 @@ class BackupController {
             Repositories repositories,
             SharedListings listings,
             WalArchive archive,
+            TablespaceMonitor tablespaces,
             CommitSampler commits,
             BackupJobs jobs,
             RestorePreview preview) {
@@ -65,6 +67,7 @@ class BackupController {
         this.repositories = repositories;
         this.listings = listings;
         this.archive = archive;
+        this.tablespaces = tablespaces;
         this.commits = commits;
         this.jobs = jobs;
         this.preview = preview;
@@ -77,6 +80,7 @@ class BackupController {
     ArchiveStatus configureArchive(@Valid @RequestBody BackupLocation location) throws InterruptedException {
         try {
             archive.configure(location);
+            tablespaces.check(location);
             return archive.status(location);
         } catch (IOException | PostgresException e) {
             return new ArchiveStatus(

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.clock.StoreClock;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.io.IOException;
@@ -21,8 +22,8 @@ class BackupJobConfiguration {
     private static final Duration LISTING_WAIT = Duration.ofSeconds(12);
 
     @Bean
-    Repositories repositories(PostgresEngine engine, BackupToolSettings settings, InstantSource clock) {
-        return new Repositories(engine.localServer(), engine.binaries(), settings.pgbackrest(), clock);
+    Repositories repositories(PostgresEngine engine, BackupToolSettings settings, StoreClock clock) {
+        return new Repositories(engine.localServer(), engine.binaries(), settings.pgbackrest(), clock::now);
     }
 
     @Bean
@@ -31,8 +32,13 @@ class BackupJobConfiguration {
     }
 
     @Bean
-    WalArchive walArchive(PostgresEngine engine, Repositories repositories, InstantSource clock) {
-        return new WalArchive(engine.localServer(), repositories, clock);
+    WalArchive walArchive(PostgresEngine engine, Repositories repositories, StoreClock clock) {
+        return new WalArchive(engine.localServer(), repositories, clock::now);
+    }
+
+    @Bean
+    TablespaceMonitor tablespaceMonitor(PostgresEngine engine, Repositories repositories, StoreClock clock) {
+        return new TablespaceMonitor(engine.localServer(), repositories, clock::now);
     }
 
     @Bean
@@ -54,9 +60,18 @@ class BackupJobConfiguration {
             WalArchive archive,
             RestorePreview preview,
             CommitSampler commits,
-            InstantSource clock) {
+            TablespaceMonitor tablespaces,
+            StoreClock clock) {
         return new BackupJobs(
-                new BackupTasks(executor.record().cluster(), engine, repositories, archive, preview, commits, clock),
+                new BackupTasks(
+                        executor.record().cluster(),
+                        engine,
+                        repositories,
+                        archive,
+                        preview,
+                        commits,
+                        tablespaces,
+                        clock),
                 RESPONSE_WAIT);
     }
 }

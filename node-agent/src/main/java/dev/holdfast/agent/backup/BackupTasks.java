@@ -4,6 +4,7 @@ import dev.holdfast.agent.backup.storage.DamagedBackupException;
 import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.clock.StoreClock;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
@@ -30,13 +31,13 @@ import dev.holdfast.model.backup.UnrecoverableTargetException;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -71,7 +72,8 @@ final class BackupTasks implements JobRunner {
     private final WalArchive archive;
     private final RestorePreview preview;
     private final CommitSampler commits;
-    private final InstantSource clock;
+    private final TablespaceMonitor tablespaces;
+    private final StoreClock clock;
 
     BackupTasks(
             ClusterId cluster,
@@ -80,7 +82,8 @@ final class BackupTasks implements JobRunner {
             WalArchive archive,
             RestorePreview preview,
             CommitSampler commits,
-            InstantSource clock) {
+            TablespaceMonitor tablespaces,
+            StoreClock clock) {
         this.cluster = cluster;
         this.local = engine.localServer();
         this.binaries = engine.binaries();
@@ -89,6 +92,7 @@ final class BackupTasks implements JobRunner {
         this.archive = archive;
         this.preview = preview;
         this.commits = commits;
+        this.tablespaces = tablespaces;
         this.clock = clock;
     }
 
@@ -151,9 +155,11 @@ final class BackupTasks implements JobRunner {
             if (request.snapshot().flatMap(catalog::snapshot).isPresent()) {
                 throw new PostgresException("The snapshot " + request.snapshot().get() + " already exists");
             }
+            requireCorrectClock();
             progress.report("Checking WAL archiving");
             archive.archiveCurrentSegment(
                     location.select(Optional.of(location.name())).orElseThrow());
+            tablespaces.check(location);
             Map<String, String> annotations = new HashMap<>(Map.of(Repository.JOB, id.toString()));
             request.snapshot().ifPresent(name -> annotations.put(Repository.SNAPSHOT, name));
             if (local.queryValue("SHOW data_checksums").equals(Optional.of("on"))) {
@@ -194,11 +200,24 @@ final class BackupTasks implements JobRunner {
                                         : " Other types need the engine PGBACKREST and an undamaged full backup since the last restore."));
     }
 
+    private void requireCorrectClock() throws PostgresException {
+        Optional<ClockSkew> skew = clock.measureSkew().filter(found -> found.exceeds(ClockSkew.BACKUP_LIMIT));
+        if (skew.isPresent()) {
+            throw new PostgresException("The clock of node %s is %s, so the backup would get a wrong date."
+                            .formatted(
+                                    local.settings().node(),
+                                    ClockSkew.describe(skew.get().offset()))
+                    + " Synchronize the clocks, or switch over");
+        }
+    }
+
     /** A time is recoverable only if a later commit is archived, and an idle database has none. */
     private void openWindow(Backup backup, BackupLocation location) throws InterruptedException {
-        local.poller().sleep(Duration.between(clock.instant(), backup.recoverableFrom()));
+        // The backup's date is rounded up to a second, and may come from another clock than the agent's.
+        local.poller().sleep(Duration.ofSeconds(1));
         try {
             archive.archiveCurrentSegment(location);
+            tablespaces.check(location);
         } catch (IOException | PostgresException e) {
             // The backup is complete, and the status reports the failure to archive.
             log.warn("Cannot archive a commit after backup {}", backup.label(), e);
@@ -275,9 +294,10 @@ final class BackupTasks implements JobRunner {
                 history.map(ClusterHistory::highestTimeline).orElse(0));
         preview.discard();
         IsolatedServer server = server(staged.directory());
-        Recovery recovery = new Recovery(local, binaries, repository, server, progress);
+        Recovery recovery = new Recovery(local, binaries, repository, server, clock::now, progress);
         try (server) {
-            Recovery.Result result = recovery.run(plan, request.target(), reserved, parameters);
+            Recovery.Result result =
+                    recovery.run(plan, request.target(), request.clockSkews().orElse(List.of()), reserved, parameters);
             staged.recordReplacedTimeline(planner.currentTimeline()
                     .or(request.target()::timeline)
                     .orElse(plan.timeline().id()));
@@ -328,7 +348,7 @@ final class BackupTasks implements JobRunner {
             JobAction.VerifyBackup request,
             ProgressListener progress)
             throws PostgresException, InterruptedException {
-        Instant startedAt = clock.instant();
+        Instant startedAt = clock.now();
         List<String> checks = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         Optional<VerificationMarks.Finding> finding = Optional.empty();
@@ -338,7 +358,7 @@ final class BackupTasks implements JobRunner {
         Optional<Duration> restoreDuration = Optional.empty();
         BackupCatalog catalog = BackupCatalog.EMPTY;
         IsolatedServer server = scratchServer();
-        Recovery recovery = new Recovery(local, binaries, repository, server, progress);
+        Recovery recovery = new Recovery(local, binaries, repository, server, clock::now, progress);
         try (server) {
             Optional<ClusterHistory> history = identify(request.history(), location);
             catalog = listForRecovery(repository, location, history, progress);
@@ -350,13 +370,13 @@ final class BackupTasks implements JobRunner {
             plan = Optional.of(plan(planner, request.target()));
             Map<String, String> parameters =
                     Map.of("archive_mode", "off", "fsync", "off", LIBRARIES, preloadLibraries(request.parameters()));
-            reached = Optional.of(
-                    recovery.run(plan.get(), request.target(), 0, parameters).end());
+            reached = Optional.of(recovery.run(plan.get(), request.target(), List.of(), 0, parameters)
+                    .end());
             checks.add("All file checksums match, and recovery reached "
                     + request.target().describe() + ".");
             server.adopt(false);
             PostgresClient client = server.start(() -> {});
-            restoreDuration = Optional.of(Duration.between(startedAt, clock.instant()));
+            restoreDuration = Optional.of(Duration.between(startedAt, clock.now()));
             IntegrityCheck integrity = new IntegrityCheck(client);
             List<String> failures = new ArrayList<>(integrity.run(checks, skipped, progress));
             failures.addAll(runQueries(client, request.checks(), checks));
@@ -369,6 +389,10 @@ final class BackupTasks implements JobRunner {
                                 : List.of(),
                         String.join(" ", failures)));
             }
+        } catch (AmbiguousTimeException e) {
+            // This says nothing about the backup, so it is marked neither as failed nor as verified.
+            problems.add(JobRunner.describe(e));
+            plan = Optional.empty();
         } catch (IOException | SQLException | PostgresException e) {
             log.debug("Verification {} failed", id, e);
             String message = JobRunner.describe(e);
@@ -406,7 +430,7 @@ final class BackupTasks implements JobRunner {
                 startedAt,
                 plan.map(used -> used.backup().label()),
                 restoreDuration,
-                Duration.between(startedAt, clock.instant()),
+                Duration.between(startedAt, clock.now()),
                 reached,
                 plan.map(RecoveryPlan::archivedUntil),
                 checks,
@@ -472,7 +496,7 @@ final class BackupTasks implements JobRunner {
         }
         WalDirectory wal = local.walDirectory();
         return wal.timelineStartedAt(wal.newestTimeline().orElse(1L))
-                .filter(start -> Duration.between(start, clock.instant()).abs().compareTo(LEFTOVER_WAL_TIMEOUT) < 0)
+                .filter(start -> Duration.between(start, clock.hostTime()).abs().compareTo(LEFTOVER_WAL_TIMEOUT) < 0)
                 .isPresent();
     }
 

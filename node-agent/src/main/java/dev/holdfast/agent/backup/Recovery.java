@@ -18,6 +18,7 @@ import dev.holdfast.agent.postgres.wal.SegmentScan;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.postgres.Lsn;
@@ -26,12 +27,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -74,6 +78,7 @@ final class Recovery {
     private final PostgresBinaries binaries;
     private final Repository repository;
     private final IsolatedServer server;
+    private final InstantSource clock;
     private final ProgressListener progress;
     private final NavigableSet<String> suspects = new TreeSet<>();
 
@@ -82,11 +87,13 @@ final class Recovery {
             PostgresBinaries binaries,
             Repository repository,
             IsolatedServer server,
+            InstantSource clock,
             ProgressListener progress) {
         this.local = local;
         this.binaries = binaries;
         this.repository = repository;
         this.server = server;
+        this.clock = clock;
         this.progress = progress;
     }
 
@@ -112,10 +119,16 @@ final class Recovery {
     /**
      * Runs the recovery.
      *
+     * @param skews the periods of clock skew that affect the target time
      * @param reservedTimeline the copy continues on the next timeline after this one
      * @param parameters server parameters in addition to the recovery settings
      */
-    Result run(RecoveryPlan plan, RecoveryTarget target, int reservedTimeline, Map<String, String> parameters)
+    Result run(
+            RecoveryPlan plan,
+            RecoveryTarget target,
+            List<ClockSkewPeriod> skews,
+            int reservedTimeline,
+            Map<String, String> parameters)
             throws IOException, PostgresException, InterruptedException {
         server.discard();
         long size = plan.backup().databaseBytes();
@@ -137,7 +150,7 @@ final class Recovery {
             Files.move(autoConfiguration, server.directory().resolve(SettingOverrides.FILE));
         }
         long firstNewTransaction = ControlFile.readNextTransactionId(server.data());
-        Optional<SegmentScan.Commit> stop = findStop(plan, target);
+        Optional<SegmentScan.Commit> stop = findStop(plan, target, skews);
         RecoveryPlan needed = target.time().isPresent()
                 ? plan.endingAt(stop.map(SegmentScan.Commit::end).orElse(Lsn.ZERO))
                 : plan;
@@ -145,7 +158,6 @@ final class Recovery {
         List<Path> placeholders = reserveTimelines(needed.timeline().id(), reservedTimeline);
         Map<String, String> settings = new HashMap<>(parameters);
         settings.putAll(recoverySettings(needed, target, stop));
-        server.configure(settings);
         Files.deleteIfExists(server.data().resolve("standby.signal"));
         DurableFile.write(server.data().resolve("recovery.signal"), "");
         // A tablespace that was created after the backup would be linked to the source's own files.
@@ -153,7 +165,7 @@ final class Recovery {
         binaries.runSystemCommand(
                 List.of("chmod", "u-w", tablespaces.toString()),
                 local.timeouts().start());
-        replay(needed, target);
+        replay(needed, target, settings);
         binaries.runSystemCommand(
                 List.of("chmod", "u+w", tablespaces.toString()),
                 local.timeouts().start());
@@ -177,7 +189,7 @@ final class Recovery {
         return new Result(end, summary + checkDatabases(target, firstNewTransaction));
     }
 
-    private Optional<SegmentScan.Commit> findStop(RecoveryPlan plan, RecoveryTarget target)
+    private Optional<SegmentScan.Commit> findStop(RecoveryPlan plan, RecoveryTarget target, List<ClockSkewPeriod> skews)
             throws IOException, PostgresException, InterruptedException {
         if (target.time().isEmpty()) {
             return Optional.empty();
@@ -185,12 +197,22 @@ final class Recovery {
         Instant time = target.time().get();
         progress.report("Looking for the last commit before the target");
         try (ArchivedWal wal = new ArchivedWal(local, binaries, repository, server.data(), plan.segmentSize())) {
-            return StopPoint.find(plan, time, segment -> {
-                try {
-                    return wal.scan(plan::segmentName, segment, plan.lastSegment(), time);
-                } catch (PostgresException e) {
-                    suspect(plan, segment);
-                    throw e;
+            return StopPoint.find(plan, time, clock.instant(), skews, new StopPoint.Scanner() {
+                @Override
+                public SegmentScan scan(long segment, Instant limit)
+                        throws IOException, PostgresException, InterruptedException {
+                    try {
+                        return wal.scan(plan::segmentName, segment, plan.lastSegment(), limit);
+                    } catch (PostgresException e) {
+                        suspect(plan, segment);
+                        throw e;
+                    }
+                }
+
+                @Override
+                public List<SegmentScan.Commit> readCommits(long segment)
+                        throws IOException, PostgresException, InterruptedException {
+                    return wal.readCommits(plan::segmentName, segment, plan.lastSegment());
                 }
             });
         }
@@ -292,11 +314,11 @@ final class Recovery {
         return settings;
     }
 
-    private void replay(RecoveryPlan plan, RecoveryTarget target)
+    private void replay(RecoveryPlan plan, RecoveryTarget target, Map<String, String> settings)
             throws IOException, PostgresException, InterruptedException {
         progress.report("Replaying WAL", Optional.of(0));
         try {
-            server.start(() -> monitor(plan));
+            startWithSourceLimits(plan, settings);
         } catch (PostgresException e) {
             currentSegment(plan).ifPresent(segment -> suspect(plan, segment - 1));
             String cause = ScriptOutput.read(server.directory().resolve("error"))
@@ -305,6 +327,29 @@ final class Recovery {
         }
         progress.report("Writing a checkpoint");
         server.stop();
+    }
+
+    /**
+     * The source may have raised a limit after the backup, and then needed it for prepared transactions. Replay has copied
+     * the new limit to the control file by the time it fails, and resumes from its last restartpoint.
+     */
+    private void startWithSourceLimits(RecoveryPlan plan, Map<String, String> settings)
+            throws IOException, PostgresException, InterruptedException {
+        Set<Map<String, String>> attempted = new HashSet<>(Set.of(ControlFile.readLimits(server.data())));
+        while (true) {
+            server.configure(settings);
+            try {
+                server.start(() -> monitor(plan));
+                return;
+            } catch (PostgresException e) {
+                Map<String, String> limits = ControlFile.readLimits(server.data());
+                if (limits.keySet().stream().noneMatch(String.valueOf(e.getMessage())::contains)
+                        || !attempted.add(limits)) {
+                    throw e;
+                }
+                server.kill();
+            }
+        }
     }
 
     private static String explain(RecoveryPlan plan, String log) {

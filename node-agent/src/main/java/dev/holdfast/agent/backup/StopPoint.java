@@ -2,64 +2,201 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.wal.SegmentScan;
+import dev.holdfast.agent.postgres.wal.SegmentScan.Commit;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.RecoveryPlan;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the last commit at or before a time by bisecting the archived WAL. With {@code recovery_target_time}, PostgreSQL
  * would replay everything up to the <em>next</em> commit, including what no rollback undoes: {@code DROP DATABASE}
  * removes the files before it commits.
+ *
+ * <p>Bisection needs rising timestamps, so the result is checked against the measured skew of the primary's clock, and
+ * against the order of the commits. Reading all WAL could take longer than the recovery. Unless a skew is known, only
+ * the nearby segments are read, and more distant ones at doubling intervals.
  */
 final class StopPoint {
 
-    /** Scans a segment of the plan up to the first commit after the time. */
+    private static final Logger log = LoggerFactory.getLogger(StopPoint.class);
+
+    /** Reads the segments of the plan. */
     interface Scanner {
-        SegmentScan scan(long segment) throws IOException, PostgresException, InterruptedException;
+        /** Scans a segment up to the first commit after the limit. */
+        SegmentScan scan(long segment, Instant limit) throws IOException, PostgresException, InterruptedException;
+
+        /** Returns all commits of a segment. */
+        List<Commit> readCommits(long segment) throws IOException, PostgresException, InterruptedException;
     }
 
     /** More failures mean that the repository is unavailable. */
     private static final int MAX_FAILURES = 8;
 
+    private static final int NEARBY_SEGMENTS = 16;
+
+    private final RecoveryPlan plan;
+    private final Instant time;
     private final Scanner scanner;
+    private final long firstSegment;
     private final Map<Long, SegmentScan> scans = new HashMap<>();
 
     /** A damaged segment matters only if the commit that is sought could be in it. */
     private final Map<Long, PostgresException> failures = new HashMap<>();
 
-    private StopPoint(Scanner scanner) {
+    /**
+     * The result of a bisection.
+     *
+     * @param stop empty if no commit after the end of the backup is dated up to the time
+     * @param isComplete whether the archive extends to the time
+     */
+    private record Result(Optional<Commit> stop, boolean isComplete) {}
+
+    private StopPoint(RecoveryPlan plan, Instant time, Scanner scanner) {
+        this.plan = plan;
+        this.time = time;
         this.scanner = scanner;
+        this.firstSegment = segmentOf(plan.backup().stopLsn());
     }
 
     /**
      * Returns the last commit at or before the time, or empty if there is none after the end of the backup.
      *
+     * @param now a time after the end of the archive, by the store's clock
+     * @param skews the periods of clock skew that affect the time
+     * @throws AmbiguousTimeException if a wrong clock may have put a commit on the other side of the time
      * @throws PostgresException unless the WAL proves that there is no other commit up to the time
      */
-    static Optional<SegmentScan.Commit> find(RecoveryPlan plan, Instant time, Scanner scanner)
+    static Optional<Commit> find(
+            RecoveryPlan plan, Instant time, Instant now, List<ClockSkewPeriod> skews, Scanner scanner)
             throws IOException, PostgresException, InterruptedException {
-        StopPoint search = new StopPoint(scanner);
-        long first = plan.backup().stopLsn().value() / plan.segmentSize();
-        Optional<Long> later = search.findLaterCommit(first, plan.lastSegment());
-        Optional<SegmentScan.Commit> last = Optional.empty();
+        StopPoint search = new StopPoint(plan, time, scanner);
+        Result result = search.bisect();
+        for (ClockSkewPeriod skew : skews) {
+            if (skew.contains(time)) {
+                search.requireSameStop(result.stop(), skew);
+            }
+        }
+        search.requireOrder(result.stop(), now, skews.isEmpty() ? NEARBY_SEGMENTS : Long.MAX_VALUE);
+        if (!result.isComplete()) {
+            throw new PostgresException(
+                    "The archive has no commit after " + time + ", so it may lack commits up to that"
+                            + " time; choose an earlier target, or omit it to restore everything.");
+        }
+        return result.stop();
+    }
+
+    private Result bisect() throws IOException, PostgresException, InterruptedException {
+        Optional<Long> later = findLaterCommit(firstSegment, plan.lastSegment());
+        Optional<Commit> last = Optional.empty();
         Optional<PostgresException> failure = Optional.empty();
-        for (long segment = later.orElse(plan.lastSegment()); segment >= first && last.isEmpty(); segment--) {
-            last = search.scan(segment).flatMap(SegmentScan::last);
-            failure = failure.isPresent() ? failure : Optional.ofNullable(search.failures.get(segment));
+        for (long segment = later.orElse(plan.lastSegment()); segment >= firstSegment && last.isEmpty(); segment--) {
+            last = scan(segment).flatMap(SegmentScan::last);
+            failure = failure.isPresent() ? failure : Optional.ofNullable(failures.get(segment));
         }
         boolean isExact = last.filter(commit -> commit.time().equals(time)).isPresent();
         if (!isExact && failure.isPresent()) {
             throw failure.get();
         }
-        if (!isExact && later.isEmpty()) {
-            throw new PostgresException(
-                    "The archive has no commit after " + time + ", so it may lack commits up to that"
-                            + " time; choose an earlier target, or omit it to restore everything.");
+        return new Result(last.filter(this::followsBackup), isExact || later.isPresent());
+    }
+
+    /** The operator may have read the time from either clock, so both must lead to the same commit. */
+    private void requireSameStop(Optional<Commit> stop, ClockSkewPeriod skew)
+            throws IOException, PostgresException, InterruptedException {
+        Instant shifted = time.plus(skew.offset());
+        Optional<Commit> other = new StopPoint(plan, shifted, scanner).bisect().stop();
+        boolean precedesBackup = shifted.isBefore(plan.backup().recoverableFrom());
+        if (precedesBackup || !other.equals(stop)) {
+            throw new AmbiguousTimeException(
+                    plan,
+                    time,
+                    "%s By that clock, the target was at %s%s."
+                            .formatted(
+                                    skew.describe(),
+                                    shifted,
+                                    precedesBackup ? ", which may need an earlier target.backup" : ""),
+                    Stream.of(stop, other)
+                            .distinct()
+                            .sorted(Comparator.comparing(this::positionOf))
+                            .toList());
         }
-        return last.filter(commit -> !commit.start().isBefore(plan.backup().stopLsn()));
+    }
+
+    private void requireOrder(Optional<Commit> stop, Instant now, long nearby)
+            throws IOException, PostgresException, InterruptedException {
+        NavigableSet<Long> segments = new TreeSet<>(scans.keySet());
+        addSamples(segments, positionOf(stop), nearby);
+        CommitOrder order = readOrder(new CommitOrder(time, stop, now), segments);
+        if (order.conflict().isEmpty()) {
+            return;
+        }
+        CommitOrder.Conflict conflict = order.conflict().get();
+        // The clock may have been corrected, and have passed the target again, in segments that were skipped.
+        if (addSamples(segments, conflict.position(), nearby)) {
+            order = readOrder(new CommitOrder(time, stop, now), segments);
+        }
+        Optional<Long> crossing =
+                findLaterCommit(segmentOf(positionOf(order.lastUpToTarget())) + 1, plan.lastSegment());
+        if (crossing.isPresent() && segments.addAll(List.of(crossing.get() - 1, crossing.get()))) {
+            order = readOrder(new CommitOrder(time, stop, now), segments);
+        }
+        throw new AmbiguousTimeException(plan, time, conflict.description(), order.choices());
+    }
+
+    /** Adds the segments around the position, and the first and last one. Returns whether any was new. */
+    private boolean addSamples(NavigableSet<Long> segments, Lsn position, long nearby) {
+        long center = segmentOf(position);
+        boolean isChanged = segments.addAll(List.of(firstSegment, plan.lastSegment()));
+        for (long distance = 0;
+                center - distance >= firstSegment || center + distance <= plan.lastSegment();
+                distance = distance < nearby ? distance + 1 : 2 * distance) {
+            isChanged |= segments.addAll(List.of(
+                    Math.max(firstSegment, center - distance), Math.min(plan.lastSegment(), center + distance)));
+        }
+        return isChanged;
+    }
+
+    private CommitOrder readOrder(CommitOrder order, NavigableSet<Long> segments)
+            throws IOException, InterruptedException {
+        int unreadable = 0;
+        for (long segment : segments) {
+            try {
+                scanner.readCommits(segment).stream()
+                        .filter(this::followsBackup)
+                        .forEach(order::add);
+            } catch (PostgresException e) {
+                // Damage after the target must not prevent the restore, and replay finds any before it.
+                log.warn("Cannot check the commit timestamps in WAL segment {}", plan.segmentName(segment), e);
+                if (++unreadable > MAX_FAILURES) {
+                    throw new IOException(e.getMessage(), e);
+                }
+            }
+        }
+        return order;
+    }
+
+    private boolean followsBackup(Commit commit) {
+        return !commit.start().isBefore(plan.backup().stopLsn());
+    }
+
+    private Lsn positionOf(Optional<Commit> stop) {
+        return stop.map(Commit::start).orElse(plan.backup().stopLsn());
+    }
+
+    private long segmentOf(Lsn lsn) {
+        return lsn.value() / plan.segmentSize();
     }
 
     /** Returns the first segment with a commit after the time. */
@@ -88,7 +225,7 @@ final class StopPoint {
     private Optional<SegmentScan> scan(long segment) throws IOException, InterruptedException {
         if (!scans.containsKey(segment) && !failures.containsKey(segment)) {
             try {
-                scans.put(segment, scanner.scan(segment));
+                scans.put(segment, scanner.scan(segment, time));
             } catch (PostgresException e) {
                 failures.put(segment, e);
                 if (failures.size() > MAX_FAILURES) {

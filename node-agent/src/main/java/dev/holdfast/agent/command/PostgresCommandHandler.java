@@ -12,6 +12,7 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /** Executes commands on the node's PostgreSQL server. */
@@ -19,10 +20,12 @@ public final class PostgresCommandHandler implements CommandHandler {
 
     private final PostgresEngine engine;
     private final PrimaryLease lease;
+    private final InstantSource storeClock;
 
-    public PostgresCommandHandler(PostgresEngine engine, PrimaryLease lease) {
+    public PostgresCommandHandler(PostgresEngine engine, PrimaryLease lease, InstantSource storeClock) {
         this.engine = engine;
         this.lease = lease;
+        this.storeClock = storeClock;
     }
 
     @Override
@@ -81,7 +84,7 @@ public final class PostgresCommandHandler implements CommandHandler {
                 yield primaryResult(engine.create(parameters, initdb));
             }
             case CommandAction.Restore(var job, var parameters, var quorum) ->
-                primaryResult(engine.installRestore(job, parameters, quorum));
+                primaryResult(engine.installRestore(job, storeClock.instant(), parameters, quorum));
             case CommandAction.Detach(var quorum) -> standbyResult(engine.detachStandby(quorum));
             case CommandAction.Prepare(var quorum) ->
                 standbyResult(

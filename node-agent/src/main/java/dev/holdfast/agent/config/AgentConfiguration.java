@@ -1,5 +1,6 @@
 package dev.holdfast.agent.config;
 
+import dev.holdfast.agent.clock.StoreClock;
 import dev.holdfast.agent.command.AgentRecordFile;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.command.FailureTrackingCommandHandler;
@@ -61,6 +62,7 @@ import org.springframework.web.client.RestClient;
 @EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class, ZoneSettings.class})
 @ComponentScan({
     "dev.holdfast.agent.backup",
+    "dev.holdfast.agent.clock",
     "dev.holdfast.agent.control",
     "dev.holdfast.agent.objects",
     "dev.holdfast.agent.probe",
@@ -193,8 +195,9 @@ class AgentConfiguration {
     }
 
     @Bean
-    FailureTrackingCommandHandler commandFailures(PostgresEngine engine, PrimaryLease lease, LongSupplier nanoClock) {
-        return new FailureTrackingCommandHandler(new PostgresCommandHandler(engine, lease), nanoClock);
+    FailureTrackingCommandHandler commandFailures(
+            PostgresEngine engine, PrimaryLease lease, LongSupplier nanoClock, StoreClock storeClock) {
+        return new FailureTrackingCommandHandler(new PostgresCommandHandler(engine, lease, storeClock::now), nanoClock);
     }
 
     @Bean(initMethod = "resumeAfterRestart")

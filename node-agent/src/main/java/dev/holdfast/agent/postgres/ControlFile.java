@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -28,6 +30,14 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
     private static final int NEXT_XID_OFFSET = 64;
 
     private static final int LENGTH = 52;
+
+    private static final Map<String, Integer> LIMIT_OFFSETS =
+            Map.of("max_connections", 180, "max_prepared_transactions", 192, "max_locks_per_transaction", 196);
+
+    /** A constant that follows the limits, and so shows that they are where they are expected. */
+    private static final double FLOAT_FORMAT = 1234567.0;
+
+    private static final int FLOAT_FORMAT_OFFSET = 208;
 
     /** The database state, in the order of PostgreSQL's numeric values. */
     public enum State {
@@ -95,6 +105,24 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
     public static long readNextTransactionId(Path dataDirectory) throws IOException {
         byte[] content = Files.readAllBytes(dataDirectory.resolve("global").resolve("pg_control"));
         return ByteBuffer.wrap(content).order(ByteOrder.nativeOrder()).getLong(NEXT_XID_OFFSET) & 0xFFFF_FFFFL;
+    }
+
+    /**
+     * Returns the limits on connections, prepared transactions and locks of the server that wrote the WAL, as far as it
+     * has been replayed. The keys are parameter names.
+     *
+     * @throws IOException if {@code global/pg_control} is missing or unreadable, or has an unknown layout
+     */
+    public static Map<String, String> readLimits(Path dataDirectory) throws IOException {
+        Path file = dataDirectory.resolve("global").resolve("pg_control");
+        ByteBuffer fields = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.nativeOrder());
+        if (fields.limit() < FLOAT_FORMAT_OFFSET + Double.BYTES
+                || fields.getDouble(FLOAT_FORMAT_OFFSET) != FLOAT_FORMAT) {
+            throw new IOException(file + " is damaged, or has an unknown layout");
+        }
+        return LIMIT_OFFSETS.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, limit -> Integer.toString(fields.getInt(limit.getValue()))));
     }
 
     /**

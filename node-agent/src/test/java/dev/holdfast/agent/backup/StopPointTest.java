@@ -7,11 +7,17 @@ import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.wal.SegmentScan;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,24 +57,77 @@ class StopPointTest {
         assertThatThrownBy(() -> find("13x79", 5)).hasMessageContaining("damaged");
     }
 
-    private static Optional<SegmentScan.Commit> find(String archive, int second) throws Exception {
-        Instant time = Instant.ofEpochSecond(second);
+    @ParameterizedTest
+    @CsvSource({
+        // Ahead for a while, before or at the target.
+        "19345, 4, 1 9 4",
+        "1945, 2, 1 9",
+        // Behind after the target.
+        "5619, 7, 6 1",
+        // The clock was corrected too far away for the nearby segments to show it.
+        "19999999999999999999999999999999999999999999999999999999999999999999999999934445, 4, 1 9 4"
+    })
+    void refusesIfTimestampsGoBackwardAroundTime(String archive, int time, String choices) {
+        assertThatThrownBy(() -> find(archive, time))
+                .isInstanceOfSatisfying(
+                        AmbiguousTimeException.class,
+                        refusal -> assertThat(choicesOf(refusal)).isEqualTo(choices));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12958, 1, 1", "15168, 7, 6"})
+    void ignoresBackwardStepsThatCannotChangeResult(String archive, int time, int expected) throws Exception {
+        assertThat(find(archive, time).map(SegmentScan.Commit::time)).contains(Instant.ofEpochSecond(expected));
+    }
+
+    @Test
+    void refusesKnownSkewOnlyIfItChangesResult() throws Exception {
+        ClockSkewPeriod skew =
+                new ClockSkewPeriod(new NodeId("db-1"), Instant.EPOCH, Optional.empty(), Duration.ofSeconds(2));
+
+        assertThat(find("19", 3, skew)).isPresent();
+        assertThatThrownBy(() -> find("149", 3, skew))
+                .isInstanceOfSatisfying(
+                        AmbiguousTimeException.class,
+                        refusal -> assertThat(choicesOf(refusal)).isEqualTo("1 4"));
+    }
+
+    private static String choicesOf(AmbiguousTimeException refusal) {
+        return Pattern.compile("the commit dated 1970-01-01T00:00:0(\\d)")
+                .matcher(String.valueOf(refusal.getMessage()))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Optional<SegmentScan.Commit> find(String archive, int second, ClockSkewPeriod... skews)
+            throws Exception {
         RecoveryPlan plan = new RecoveryPlan(
                 BACKUP, Timeline.withoutHistory(1), SIZE, 0, archive.length() - 1, Optional.empty(), Optional.empty());
-        return StopPoint.find(plan, time, segment -> {
-            char content = archive.charAt(Math.toIntExact(segment));
-            if (content == 'x') {
-                throw new PostgresException("damaged");
-            }
-            Lsn lsn = new Lsn(segment * SIZE + 1000);
-            Optional<SegmentScan.Commit> commit = Optional.of(content)
-                    .filter(Character::isDigit)
-                    .map(digit -> new SegmentScan.Commit(lsn, lsn, Instant.ofEpochSecond(digit - '0')));
-            return new SegmentScan(
-                    commit.filter(found -> !found.time().isAfter(time)),
-                    commit.filter(found -> found.time().isAfter(time)),
-                    lsn,
-                    SegmentScan.Ending.COMPLETE);
-        });
+        return StopPoint.find(
+                plan, Instant.ofEpochSecond(second), Instant.ofEpochSecond(9), List.of(skews), new StopPoint.Scanner() {
+                    @Override
+                    public SegmentScan scan(long segment, Instant limit) throws PostgresException {
+                        Optional<SegmentScan.Commit> commit =
+                                readCommits(segment).stream().findFirst();
+                        return new SegmentScan(
+                                commit.filter(found -> !found.time().isAfter(limit)),
+                                commit.filter(found -> found.time().isAfter(limit)),
+                                new Lsn((segment + 1) * SIZE),
+                                SegmentScan.Ending.COMPLETE);
+                    }
+
+                    @Override
+                    public List<SegmentScan.Commit> readCommits(long segment) throws PostgresException {
+                        char content = archive.charAt(Math.toIntExact(segment));
+                        if (content == 'x') {
+                            throw new PostgresException("damaged");
+                        }
+                        Lsn lsn = new Lsn(segment * SIZE + 1000);
+                        return content == '-'
+                                ? List.of()
+                                : List.of(new SegmentScan.Commit(lsn, lsn, Instant.ofEpochSecond(content - '0')));
+                    }
+                });
     }
 }

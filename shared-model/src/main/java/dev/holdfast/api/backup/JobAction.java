@@ -3,6 +3,7 @@ package dev.holdfast.api.backup;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.DnsLabel;
@@ -93,12 +94,25 @@ public sealed interface JobAction {
      * @param archive where the restored cluster will archive; it must be the job's location or have no backup
      * @param parameters the cluster's declared server parameters
      * @param history of the cluster whose backups are read; empty if it is unknown
+     * @param clockSkews the periods that affect the target time; empty if there is none, as an older agent requires
      */
     record StageRestore(
             @NotNull @Valid RecoveryTarget target,
             int reservedTimeline,
             Optional<@Valid BackupLocation> archive,
             @NotNull Map<String, String> parameters,
-            Optional<@Valid ClusterHistory> history)
-            implements JobAction {}
+            Optional<@Valid ClusterHistory> history,
+            Optional<List<ClockSkewPeriod>> clockSkews)
+            implements JobAction {
+
+        /** Creates the action for a target that no clock skew is known to affect. */
+        public StageRestore(
+                RecoveryTarget target,
+                int reservedTimeline,
+                Optional<BackupLocation> archive,
+                Map<String, String> parameters,
+                Optional<ClusterHistory> history) {
+            this(target, reservedTimeline, archive, parameters, history, Optional.empty());
+        }
+    }
 }

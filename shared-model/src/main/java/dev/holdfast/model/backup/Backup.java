@@ -2,6 +2,7 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -70,6 +71,23 @@ public record Backup(
     public String describeCorruption() {
         return "Backup " + label + " is corrupt."
                 + defect.map(found -> " " + found.detail()).orElse("");
+    }
+
+    /** Returns whether the backup claims to have ended well after {@code now}, so that a wrong clock has dated it. */
+    public boolean isDatedAfter(Instant now) {
+        return completedAt.minus(ClockSkew.BACKUP_LIMIT).isAfter(now);
+    }
+
+    /**
+     * Returns when the newest backup ended that is neither corrupt nor dated in the future.
+     *
+     * @param backups in the order in which they were taken, which their dates may contradict
+     */
+    public static Optional<Instant> lastCompletion(List<Backup> backups, Instant now) {
+        return backups.reversed().stream()
+                .filter(backup -> !backup.corrupt() && !backup.isDatedAfter(now))
+                .map(Backup::completedAt)
+                .findFirst();
     }
 
     /** Returns the first whole second that is certainly after the end of the backup. */

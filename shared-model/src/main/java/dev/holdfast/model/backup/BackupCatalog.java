@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param commits the last commits that were read from the {@link #walEnds}; a listing alone has none
  * @param walErrors why segments at those ends could not be read
  * @param unusable the segments in {@code wal} that recovery must not read; default none
+ * @param tablespaces the parts of the WAL in which the database had a tablespace; default none
  */
 public record BackupCatalog(
         Optional<String> systemIdentifier,
@@ -31,7 +32,8 @@ public record BackupCatalog(
         List<Timeline> histories,
         List<ArchivedCommit> commits,
         List<String> walErrors,
-        List<UnusableSegment> unusable) {
+        List<UnusableSegment> unusable,
+        List<TablespaceUse> tablespaces) {
 
     public static final long DEFAULT_SEGMENT_SIZE = 16L << 20;
 
@@ -45,6 +47,7 @@ public record BackupCatalog(
         commits = List.copyOf(commits);
         walErrors = List.copyOf(walErrors);
         unusable = List.copyOf(requireNonNullElse(unusable, List.of()));
+        tablespaces = List.copyOf(requireNonNullElse(tablespaces, List.of()));
     }
 
     /** Creates a catalog whose WAL has not been read. */
@@ -54,11 +57,24 @@ public record BackupCatalog(
             List<Backup> backups,
             List<WalRange> wal,
             List<Timeline> histories) {
-        this(systemIdentifier, segmentSize, backups, wal, histories, List.of(), List.of(), List.of());
+        this(systemIdentifier, segmentSize, backups, wal, histories, List.of(), List.of(), List.of(), List.of());
     }
 
     public BackupCatalog withCommits(List<ArchivedCommit> read, List<String> errors) {
-        return new BackupCatalog(systemIdentifier, segmentSize, backups, wal, histories, read, errors, unusable);
+        return new BackupCatalog(
+                systemIdentifier, segmentSize, backups, wal, histories, read, errors, unusable, tablespaces);
+    }
+
+    public BackupCatalog withTablespaces(List<TablespaceUse> uses) {
+        return new BackupCatalog(
+                systemIdentifier, segmentSize, backups, wal, histories, commits, walErrors, unusable, uses);
+    }
+
+    /** Returns the first use of a tablespace that a recovery from the backup along the timeline reaches. */
+    Optional<TablespaceUse> tablespaceAfter(Backup backup, Timeline timeline) {
+        return tablespaces.stream()
+                .filter(use -> use.follows(backup, timeline))
+                .min(Comparator.comparing(TablespaceUse::from));
     }
 
     /** Returns a copy with these unusable segments, except those that the archive does not have. */
@@ -67,7 +83,8 @@ public record BackupCatalog(
                 .filter(each -> hasSegment(each.timeline(), each.segment()))
                 .distinct()
                 .toList();
-        return new BackupCatalog(systemIdentifier, segmentSize, backups, wal, histories, commits, walErrors, archived);
+        return new BackupCatalog(
+                systemIdentifier, segmentSize, backups, wal, histories, commits, walErrors, archived, tablespaces);
     }
 
     /** Returns whether the archive has the segment, usable or not. */

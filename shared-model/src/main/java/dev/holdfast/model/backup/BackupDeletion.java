@@ -59,6 +59,8 @@ public final class BackupDeletion {
                                 remaining.stream()
                                         .filter(backup -> backup.defect().isEmpty()))
                         .noneMatch(plan -> plan.lastSegment() >= required
+                                && catalog.tablespaceAfter(plan.backup(), history)
+                                        .isEmpty()
                                 && (!unknown || plan.missingSegment().isEmpty()))
                 ? Optional.of(
                         "No other backup is known to restore the cluster's latest data. Take a full backup first.")

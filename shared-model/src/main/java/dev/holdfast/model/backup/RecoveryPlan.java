@@ -40,8 +40,9 @@ public record RecoveryPlan(
     /** Returns a time up to which the backup and the segments certainly have every commit. */
     public Instant archivedUntil() {
         return lastCommit
+                .filter(commit -> !commit.lsn().isBefore(backup.stopLsn())
+                        || commit.time().isAfter(backup.startedAt()))
                 .map(ArchivedCommit::time)
-                .filter(backup.startedAt()::isBefore)
                 .orElse(backup.startedAt());
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.model.backup;
 
+import dev.holdfast.model.postgres.ClockSkew;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,10 +42,13 @@ public final class RecoveryPlanner {
             throw new UnrecoverableTargetException("The repository has no backup of this cluster.");
         }
         if (target.snapshot().isPresent()) {
-            return planSnapshot(target.snapshot().get());
+            RecoveryPlan plan = planSnapshot(target.snapshot().get());
+            requireNoTablespace(plan.backup(), plan.timeline(), target);
+            return plan;
         }
         Timeline timeline = timelines.select(target, archiveIsGrowing);
         RecoveryPlan plan = requireOwnWal(selectBackup(target, timeline), timeline);
+        requireNoTablespace(plan.backup(), timeline, target);
         boolean beyondWal = target.time().filter(plan.archivedUntil()::isBefore).isPresent()
                 || target.lsn().filter(lsn -> !lsn.isBefore(plan.endLsn())).isPresent();
         if (plan.missingSegment().isPresent() && (beyondWal || target.replaysAllWal())) {
@@ -56,6 +60,26 @@ public final class RecoveryPlanner {
                     target, target.time().map(this::describeUnarchived).orElse("after the end of the archived WAL"));
         }
         return plan;
+    }
+
+    /** The creation of a tablespace is not located exactly, so a target that names its backup is attempted. */
+    private void requireNoTablespace(Backup backup, Timeline timeline, RecoveryTarget target)
+            throws UnrecoverableTargetException {
+        Optional<TablespaceUse> use = catalog.tablespaceAfter(backup, timeline);
+        if (use.isPresent() && target.backup().isEmpty() && !use.get().allows(backup, target)) {
+            throw new UnrecoverableTargetException(use.get().describe() + " " + describeWindows()
+                    + " If the target precedes CREATE TABLESPACE, set target.backup to attempt it. Otherwise, see"
+                    + " \"Without Holdfast\" in the backup guide.");
+        }
+    }
+
+    /** Describes the tablespace that keeps the newest backup from restoring the latest data, if there is one. */
+    public Optional<String> findTablespaceProblem() {
+        Timeline timeline = timelines.current();
+        return backupsOn(timeline).reversed().stream()
+                .findFirst()
+                .flatMap(backup -> catalog.tablespaceAfter(backup, timeline))
+                .map(use -> use.describe() + " Take a full backup.");
     }
 
     /** Retention can remove the WAL of a replaced timeline and keep one of its backups. */
@@ -88,22 +112,33 @@ public final class RecoveryPlanner {
         List<RecoveryWindow> windows = new ArrayList<>();
         for (Timeline timeline : timelines.branches()) {
             long covered = -1;
-            for (Backup backup : backupsOn(timeline)) {
-                Optional<RecoveryPlan> plan =
-                        catalog.lastSegmentOf(backup) > covered ? followWal(backup, timeline) : Optional.empty();
+            for (Backup backup : plausiblyDated(timeline)) {
+                Optional<TablespaceUse> use = catalog.tablespaceAfter(backup, timeline);
+                boolean hasTablespace = use.filter(found -> found.from().isBefore(backup.stopLsn()))
+                        .isPresent();
+                Optional<RecoveryPlan> plan = catalog.lastSegmentOf(backup) > covered && !hasTablespace
+                        ? followWal(backup, timeline)
+                        : Optional.empty();
                 if (plan.isPresent()) {
-                    covered = plan.get().lastSegment();
-                    window(plan.get(), timeline).ifPresent(windows::add);
+                    Optional<TablespaceUse> limit =
+                            use.filter(found -> found.from().isBefore(plan.get().endLsn()));
+                    covered = limit.map(found -> (found.from().value() - 1) / catalog.segmentSize())
+                            .orElse(plan.get().lastSegment());
+                    window(plan.get(), timeline, limit).ifPresent(windows::add);
                 }
             }
         }
         return windows;
     }
 
-    /** Returns the plan that recovers the most of the cluster's timeline, or empty if no backup can be restored. */
+    /**
+     * Returns the plan that recovers the most of the cluster's timeline, or empty if no backup can be restored to the end
+     * of its WAL.
+     */
     public Optional<RecoveryPlan> furthestPlan() {
         Timeline timeline = timelines.current();
         return backupsOn(timeline).reversed().stream()
+                .filter(backup -> catalog.tablespaceAfter(backup, timeline).isEmpty())
                 .flatMap(backup -> followWal(backup, timeline).stream())
                 .findFirst();
     }
@@ -138,7 +173,7 @@ public final class RecoveryPlanner {
             problems.add("No usable backup precedes timeline " + current.id() + "; take a full backup.");
         }
         for (Backup backup : usable) {
-            if (!backup.startedAt().isBefore(continuousFrom.startedAt())) {
+            if (catalog.backups().indexOf(backup) >= catalog.backups().indexOf(continuousFrom)) {
                 followWal(backup, current)
                         .filter(plan -> plan.missingSegment().isPresent())
                         .ifPresent(plan -> problems.add(describeGap(plan)));
@@ -172,16 +207,39 @@ public final class RecoveryPlanner {
                 .toList();
     }
 
+    /**
+     * Returns the usable backups, except those that are dated after a later commit or before an earlier backup. A wrong
+     * clock has dated these, so they may be on either side of any time.
+     */
+    private List<Backup> plausiblyDated(Timeline timeline) {
+        List<Backup> plausible = new ArrayList<>();
+        for (Backup backup : backupsOn(timeline)) {
+            boolean isAhead = followWal(backup, timeline)
+                    .map(RecoveryPlan::archivedUntil)
+                    .filter(backup.startedAt().minus(ClockSkew.TOLERANCE)::isAfter)
+                    .isPresent();
+            boolean isBehind = !plausible.isEmpty()
+                    && backup.recoverableFrom().isBefore(plausible.getLast().startedAt());
+            if (!isAhead && !isBehind) {
+                plausible.add(backup);
+            }
+        }
+        return plausible;
+    }
+
     private Backup selectBackup(RecoveryTarget target, Timeline timeline) throws UnrecoverableTargetException {
-        List<Backup> candidates = catalog.backups().stream()
-                .filter(timeline::descendsFrom)
-                .filter(backup -> !backup.corrupt() || target.backup().isPresent())
-                .filter(backup ->
-                        target.time().filter(backup.recoverableFrom()::isAfter).isEmpty())
-                .filter(backup -> target.lsn()
-                        .filter(lsn -> lsn.isBefore(backup.stopLsn()))
-                        .isEmpty())
-                .toList();
+        boolean selectsByDate = target.time().isPresent() && target.backup().isEmpty();
+        List<Backup> candidates = (selectsByDate ? plausiblyDated(timeline) : catalog.backups())
+                .stream()
+                        .filter(timeline::descendsFrom)
+                        .filter(backup -> !backup.corrupt() || target.backup().isPresent())
+                        .filter(backup -> target.time()
+                                .filter(backup.recoverableFrom()::isAfter)
+                                .isEmpty())
+                        .filter(backup -> target.lsn()
+                                .filter(lsn -> lsn.isBefore(backup.stopLsn()))
+                                .isEmpty())
+                        .toList();
         if (target.backup().isPresent()) {
             String label = target.backup().get();
             return catalog.backup(label)
@@ -204,6 +262,7 @@ public final class RecoveryPlanner {
         // Only replay shows where a restore point is, so it starts as early as the WAL allows.
         long needed = catalog.lastSegmentOf(candidates.getLast());
         return candidates.stream()
+                .filter(backup -> catalog.tablespaceAfter(backup, timeline).isEmpty())
                 .filter(backup -> followWal(backup, timeline)
                         .filter(plan -> plan.lastSegment() >= needed)
                         .isPresent())
@@ -277,15 +336,23 @@ public final class RecoveryPlanner {
     }
 
     /** The times before a restore belong to the window of the timeline that it replaced. */
-    private static Optional<RecoveryWindow> window(RecoveryPlan plan, Timeline timeline) {
+    private static Optional<RecoveryWindow> window(
+            RecoveryPlan plan, Timeline timeline, Optional<TablespaceUse> limit) {
         Instant from = timeline.restores().stream()
                 .map(Timeline.Restore::at)
                 .reduce(plan.backup().recoverableFrom(), BinaryOperator.maxBy(Comparator.naturalOrder()));
         return plan.lastCommit()
                 .map(ArchivedCommit::time)
+                .map(last ->
+                        limit.map(TablespaceUse::fromTime).filter(last::isAfter).orElse(last))
                 .filter(until -> !until.isBefore(from))
                 .map(until -> new RecoveryWindow(
-                        timeline.id(), from, until, plan.backup().stopLsn(), plan.endLsn(), plan.missingSegment()));
+                        timeline.id(),
+                        from,
+                        until,
+                        plan.backup().stopLsn(),
+                        limit.map(TablespaceUse::from).orElse(plan.endLsn()),
+                        limit.isPresent() ? Optional.empty() : plan.missingSegment()));
     }
 
     private String describeMissingOwnWal(Backup backup, Timeline timeline) {
@@ -324,6 +391,10 @@ public final class RecoveryPlanner {
                 .toList();
         return windows.isEmpty()
                 ? "No point in time is recoverable."
+                        + furthestPlan()
+                                .map(plan -> " The archive covers target.lsn from %s to %s."
+                                        .formatted(plan.backup().stopLsn(), plan.endLsn()))
+                                .orElse("")
                 : "Choose a target from " + String.join(" or from ", windows) + ".";
     }
 

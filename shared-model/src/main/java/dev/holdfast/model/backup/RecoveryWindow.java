@@ -1,5 +1,6 @@
 package dev.holdfast.model.backup;
 
+import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
 import java.util.Optional;
@@ -9,10 +10,21 @@ import java.util.Optional;
  *
  * @param timeline timeline ID
  * @param from earliest target time: the end of the backup, or the restore that started this history if that is later
- * @param until latest target time, which is that of the last archived commit
+ * @param until latest target time, which is that of the last archived commit, unless a tablespace ends the window
  * @param fromLsn earliest target LSN
  * @param untilLsn end of the archived WAL
  * @param missingSegment WAL segment whose absence ends the window. Absent if it extends to the end of the archive.
  */
 public record RecoveryWindow(
-        int timeline, Instant from, Instant until, Lsn fromLsn, Lsn untilLsn, Optional<String> missingSegment) {}
+        int timeline, Instant from, Instant until, Lsn fromLsn, Lsn untilLsn, Optional<String> missingSegment) {
+
+    /** Returns the part of the window that is not in the future, where a clock that is ahead would extend it. */
+    public Optional<RecoveryWindow> endingBy(Instant now) {
+        if (!until.isAfter(now.plus(ClockSkew.TOLERANCE))) {
+            return Optional.of(this);
+        }
+        return from.isAfter(now)
+                ? Optional.empty()
+                : Optional.of(new RecoveryWindow(timeline, from, now, fromLsn, untilLsn, missingSegment));
+    }
+}

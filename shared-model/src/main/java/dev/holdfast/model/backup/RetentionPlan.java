@@ -146,8 +146,12 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
                     .skip(retention.fullBackups().get() - 1L)
                     .findFirst();
         }
+        // A date in the future would otherwise suspend retention until then.
+        List<Backup> dated = catalog.backups().stream()
+                .filter(backup -> !backup.isDatedAfter(now))
+                .toList();
         // The window stands still while backups fail.
-        Instant lastBackup = catalog.backups().stream()
+        Instant lastBackup = dated.stream()
                 .filter(backup -> !backup.corrupt())
                 .map(Backup::recoverableFrom)
                 .max(Comparator.naturalOrder())
@@ -155,7 +159,7 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
         Instant start = (lastBackup.isBefore(now) ? lastBackup : now)
                 .minus(retention.window().orElse(BackupRetention.DEFAULT_WINDOW));
         // Stops at the first backup in the window: a later one with an earlier date was dated by a wrong clock.
-        return catalog.backups().stream()
+        return dated.stream()
                 .takeWhile(backup -> !backup.recoverableFrom().isAfter(start))
                 .filter(candidates::contains)
                 .reduce((_, later) -> later);

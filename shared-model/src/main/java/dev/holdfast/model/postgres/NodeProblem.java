@@ -40,6 +40,8 @@ public record NodeProblem(Type type, String description) {
         DATA_MISSING,
         /** A task that the agent runs on its own initiative fails. */
         TASK_FAILING,
+        /** The host's clock differs from the store's by more than a second. */
+        CLOCK_SKEW,
         /** A type that only a later version of Holdfast knows. The description still applies. */
         @JsonEnumDefaultValue
         UNKNOWN

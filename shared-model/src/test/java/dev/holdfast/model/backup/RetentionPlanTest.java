@@ -78,6 +78,15 @@ class RetentionPlanTest {
     }
 
     @Test
+    void backupDatedInFutureDoesNotSuspendRetention() {
+        retention = Map.of("window", "7d");
+        Backup misdated = backup("M", 1, 2 * DAY).withCompletedAt(minute(3650 * DAY));
+
+        assertThat(expired(backup("A", 1, DAY), misdated, backup("B", 1, 20 * DAY), backup("C", 1, 29 * DAY)))
+                .containsExactly("M", "A");
+    }
+
+    @Test
     void keepsGoodBackupsIfOnlyALaterVersionKnowsTheIntegrityOfTheNewest() {
         JsonMapper json = HoldfastJson.tolerantMapper();
         Backup unknown = json.treeToValue(json.<ObjectNode>valueToTree(C).put("integrity", "LATER"), Backup.class);

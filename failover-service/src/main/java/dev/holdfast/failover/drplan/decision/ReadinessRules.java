@@ -110,10 +110,7 @@ public record ReadinessRules(DrPlanSpec plan, DrStep step) {
 
     /** Judges the backups of a restore step. {@code until} is the time up to which every commit is archived. */
     public Check backups(Instant now, List<Backup> backups, Optional<Instant> until, List<String> problems) {
-        Optional<Instant> newest = backups.stream()
-                .filter(backup -> !backup.corrupt())
-                .map(Backup::completedAt)
-                .max(Comparator.naturalOrder());
+        Optional<Instant> newest = Backup.lastCompletion(backups, now);
         String reported = problems.isEmpty() ? "" : " Problems: " + String.join("; ", problems);
         if (newest.isEmpty() || until.isEmpty()) {
             return check(CheckType.BACKUP_AGE, Status.NOT_READY, "No restorable backup was found." + reported);

@@ -100,6 +100,7 @@ public record FailoverReadiness(
         DRIFT(false, "Undo the change that the reason names."),
         COMMAND_FAILING(false, "Fix the error in the reason. The command is retried automatically."),
         TASK_FAILING(false, "Fix the error in the reason. The agent retries the task automatically."),
+        CLOCK_SKEW(false, "Synchronize the clocks of the node and the store, as the runbook clock-skew describes."),
         UNKNOWN_PROBLEM(false, "Fix the problem in the reason. Upgrade failover-service to the version of the agent."),
         DURABILITY_WEAKENED(false, "Undo the change that the reason names."),
         FAILURE_DOMAIN_DEGRADED(false, "Restore a standby in another zone or region, and wait until it has caught up."),

@@ -176,6 +176,7 @@ public record ReadinessAssessment(FailoverConditions conditions) {
             case REPLICATION_SLOT -> ConditionType.REPLICATION_SLOT;
             case DATA_MISSING -> ConditionType.DATA_MISSING;
             case TASK_FAILING -> ConditionType.TASK_FAILING;
+            case CLOCK_SKEW -> ConditionType.CLOCK_SKEW;
             case UNKNOWN -> ConditionType.UNKNOWN_PROBLEM;
         };
     }

@@ -177,7 +177,8 @@ final class DirectoryRepository implements Repository {
         List<WalRange> ranges = new ArrayList<>();
         List<Timeline> timelines = new ArrayList<>();
         List<UnusableSegment> damaged = new ArrayList<>();
-        for (String name : names(wal())) {
+        List<String> files = names(wal());
+        for (String name : files) {
             WalFiles.markedBy(name, database.segmentSize()).ifPresent(damaged::add);
             Matcher segment = SEGMENT.matcher(name);
             if (segment.matches()) {
@@ -198,7 +199,8 @@ final class DirectoryRepository implements Repository {
         }
         return new BackupCatalog(
                         Optional.of(database.systemIdentifier()), database.segmentSize(), backups, ranges, timelines)
-                .withUnusable(damaged);
+                .withUnusable(damaged)
+                .withTablespaces(WalFiles.tablespaceUses(files));
     }
 
     /** Reads the description of a backup, and compares it with the files that exist. */
@@ -445,6 +447,11 @@ final class DirectoryRepository implements Repository {
         } else {
             DurableFile.delete(mark);
         }
+    }
+
+    @Override
+    public void putMark(String name) throws IOException {
+        DurableFile.write(wal().resolve(name), "");
     }
 
     private static DamagedBackupException damaged(Backup backup, String finding) {

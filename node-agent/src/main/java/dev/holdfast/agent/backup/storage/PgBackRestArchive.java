@@ -2,6 +2,7 @@ package dev.holdfast.agent.backup.storage;
 
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.TablespaceUse;
 import dev.holdfast.model.backup.UnusableSegment;
 import dev.holdfast.model.backup.WalRange;
 import java.time.Instant;
@@ -32,6 +33,7 @@ final class PgBackRestArchive {
     private final List<UnusableSegment> damaged = new ArrayList<>();
     private final Map<String, String> historyFiles = new TreeMap<>();
     private final List<String> emptyHistoryFiles = new ArrayList<>();
+    private final List<String> otherFiles = new ArrayList<>();
 
     /** The size is in bytes. */
     PgBackRestArchive(long segmentSize) {
@@ -71,6 +73,7 @@ final class PgBackRestArchive {
             }
         } else {
             WalFiles.markedBy(file.group(1), segmentSize).ifPresent(damaged::add);
+            otherFiles.add(file.group(1));
         }
     }
 
@@ -100,6 +103,10 @@ final class PgBackRestArchive {
 
     List<WalRange> ranges() {
         return ranges;
+    }
+
+    List<TablespaceUse> tablespaceUses() {
+        return WalFiles.tablespaceUses(otherFiles);
     }
 
     List<UnusableSegment> damaged() {

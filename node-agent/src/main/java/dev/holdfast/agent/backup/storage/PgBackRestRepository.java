@@ -91,6 +91,7 @@ final class PgBackRestRepository implements Repository {
 
     private static final String PUT_EMPTY = "exec \"$0\" \"$@\" </dev/null";
 
+    private static final int LABEL_ATTEMPTS = 3;
     private static final int MAX_ERROR_LENGTH = 1500;
     private static final int MAX_DEFAULT_PROCESSES = 4;
 
@@ -171,7 +172,8 @@ final class PgBackRestRepository implements Repository {
                         checkFiles(listed),
                         wal.ranges(),
                         timelines)
-                .withUnusable(wal.damaged());
+                .withUnusable(wal.damaged())
+                .withTablespaces(wal.tablespaceUses());
     }
 
     /** Asynchronous uploads finish in any order, so this waits for a segment that has only just been overtaken. */
@@ -407,6 +409,36 @@ final class PgBackRestRepository implements Repository {
     @Override
     public void backUp(BackupType type, Map<String, String> annotations, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
+        Optional<Duration> offset = Optional.empty();
+        BackupType effective = type;
+        for (int attempt = 1; ; attempt++) {
+            // The primary's clients take precedence.
+            List<String> prefix = List.of("nice");
+            if (offset.isPresent()) {
+                Path zone = settings.backupDirectory().resolve("label-time-zone");
+                LabelConflict.writeTimeZone(zone, offset.get());
+                prefix = List.of("env", "TZ=:" + zone, "nice");
+            }
+            try {
+                runBackup(prefix, effective, annotations, progress);
+                return;
+            } catch (PostgresException e) {
+                Optional<LabelConflict> conflict = LabelConflict.parse(String.valueOf(e.getMessage()));
+                if (conflict.isEmpty() || attempt == LABEL_ATTEMPTS) {
+                    throw e;
+                }
+                log.warn(
+                        "The label {} is in the future, so the new backup gets a later one",
+                        conflict.get().latest());
+                offset = Optional.of(conflict.get().nextOffset(offset, clock.instant()));
+                effective = conflict.get().needsFullBackup() ? BackupType.FULL : effective;
+            }
+        }
+    }
+
+    private void runBackup(
+            List<String> prefix, BackupType type, Map<String, String> annotations, ProgressListener progress)
+            throws IOException, PostgresException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
                 "backup",
                 switch (type) {
@@ -422,8 +454,7 @@ final class PgBackRestRepository implements Repository {
         annotations.forEach((name, value) -> arguments.add("--annotation=" + name + "=" + value));
         List<String> earlier = backupDirectories();
         try {
-            // The primary's clients take precedence.
-            transfer(List.of("nice"), arguments, "Copying files to the repository", progress);
+            transfer(prefix, arguments, "Copying files to the repository", progress);
         } catch (PostgresException failure) {
             try {
                 deleteIncomplete(earlier);
@@ -525,12 +556,17 @@ final class PgBackRestRepository implements Repository {
 
     @Override
     public void markSegment(String name, boolean damaged) throws IOException, PostgresException, InterruptedException {
-        String mark = directoryOf(name) + "/" + name + WalFiles.DAMAGE_MARK;
         if (damaged) {
-            run(List.of("sh", "-c", PUT_EMPTY), List.of("repo-put", "--raw", mark), QUERY_TIMEOUT, _ -> {});
+            putMark(name + WalFiles.DAMAGE_MARK);
         } else {
-            query("repo-rm", mark);
+            query("repo-rm", directoryOf(name) + "/" + name + WalFiles.DAMAGE_MARK);
         }
+    }
+
+    @Override
+    public void putMark(String name) throws IOException, PostgresException, InterruptedException {
+        String path = directoryOf(name) + "/" + name;
+        run(List.of("sh", "-c", PUT_EMPTY), List.of("repo-put", "--raw", path), QUERY_TIMEOUT, _ -> {});
     }
 
     private String directoryOf(String segment) throws IOException, PostgresException, InterruptedException {
@@ -584,9 +620,14 @@ final class PgBackRestRepository implements Repository {
         }
     }
 
-    /** By default, pgBackRest 2.55.1 keeps the manifest of every deleted backup in {@code backup.history}. */
+    /**
+     * By default, pgBackRest 2.55.1 keeps the manifest of every deleted backup in {@code backup.history}. Its history
+     * retention spares labels in the future, and new labels must sort after those.
+     */
     @Override
     public void delete(Backup backup) throws IOException, PostgresException, InterruptedException {
+        String label = backup.label();
+        query("repo-rm", "%s/backup.history/%s/%s.manifest.gz".formatted(backupPath(), label.substring(0, 4), label));
         run(
                 List.of(),
                 List.of(

@@ -145,6 +145,15 @@ public interface Repository {
     void markSegment(String name, boolean damaged) throws IOException, PostgresException, InterruptedException;
 
     /**
+     * Creates an empty file in the WAL archive. Its name starts with that of a segment.
+     *
+     * @throws IOException if the built-in engine cannot write the file, or pgBackRest cannot be started
+     * @throws PostgresException if pgBackRest cannot read or change the repository
+     * @throws InterruptedException if interrupted while pgBackRest runs; the file may have been created
+     */
+    void putMark(String name) throws IOException, PostgresException, InterruptedException;
+
+    /**
      * Checks that a segment that {@link #restoreScript} has fetched equals the one that was archived.
      *
      * @throws IOException if the fetched file cannot be read, or pgBackRest cannot be started

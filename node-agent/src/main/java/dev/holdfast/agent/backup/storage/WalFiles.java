@@ -4,14 +4,19 @@ import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.model.backup.RetentionPlan;
+import dev.holdfast.model.backup.TablespaceUse;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.UnusableSegment;
 import dev.holdfast.model.backup.WalRange;
+import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Converts the files of a WAL archive to the entries of a catalog. */
 public final class WalFiles {
@@ -27,7 +32,47 @@ public final class WalFiles {
     private static final Pattern MARKED =
             Pattern.compile("(?:[0-9A-F]{16}/)?([0-9A-F]{24})" + Pattern.quote(DAMAGE_MARK));
 
+    /** The segment of {@code until}, and then {@code from}, {@code until} and the time in milliseconds. */
+    private static final Pattern TABLESPACE_MARK = Pattern.compile(
+            "(?:[0-9A-F]{16}/)?([0-9A-F]{24})\\.tablespace-([0-9A-F]{1,15})-([0-9A-F]{1,15})-(\\d{1,15})(-standby)?");
+
     private WalFiles() {}
+
+    /** Returns the name of the empty file that records the use. Retention deletes it together with its last segment. */
+    public static String tablespaceMark(TablespaceUse use, boolean seenByStandby, long segmentSize) {
+        return String.format(
+                Locale.ROOT,
+                "%s.tablespace-%X-%X-%d%s",
+                WalDirectory.segmentName(use.timeline(), use.until().value() - 1, segmentSize),
+                use.from().value(),
+                use.until().value(),
+                use.fromTime().toEpochMilli(),
+                seenByStandby ? "-standby" : "");
+    }
+
+    /**
+     * Returns the uses of tablespaces that the files record. A standby notices one late, possibly after the next backup,
+     * so its mark counts only if none of a primary overlaps it.
+     */
+    static List<TablespaceUse> tablespaceUses(List<String> files) {
+        List<TablespaceUse> ofPrimaries = new ArrayList<>();
+        List<TablespaceUse> ofStandbys = new ArrayList<>();
+        for (String file : files) {
+            Matcher mark = TABLESPACE_MARK.matcher(file);
+            if (mark.matches()) {
+                (mark.group(5) == null ? ofPrimaries : ofStandbys)
+                        .add(new TablespaceUse(
+                                Math.toIntExact(WalDirectory.timelineOf(mark.group(1))),
+                                new Lsn(Long.parseLong(mark.group(2), 16)),
+                                Instant.ofEpochMilli(Long.parseLong(mark.group(4))),
+                                new Lsn(Long.parseLong(mark.group(3), 16))));
+            }
+        }
+        ofStandbys.removeIf(use -> ofPrimaries.stream()
+                .anyMatch(other ->
+                        other.from().isBefore(use.until()) && use.from().isBefore(other.until())));
+        return Stream.concat(ofPrimaries.stream(), ofStandbys.stream()).toList();
+    }
 
     /** Returns the segment that the file marks as damaged, or empty for any other file. */
     static Optional<UnusableSegment> markedBy(String file, long segmentSize) {

@@ -106,6 +106,8 @@ public final class StagedRestore {
     /**
      * Makes the staged database the data directory. The server must be stopped.
      *
+     * @param restoredAt the time for the history file
+     * @param now the host's time, from which the old data is retained
      * @return where the old data is retained; empty if there was none, or if this was done before
      * @throws PostgresException if a server process is running, the data directory holds something other than a
      *     database, the staged data is missing or its preview is open, or a file operation fails. The old data is never
@@ -113,7 +115,8 @@ public final class StagedRestore {
      * @throws InterruptedException if interrupted while WAL is moved to the target of a {@code pg_wal} link; the call
      *     can be repeated
      */
-    public Optional<Path> install(UUID id, Instant now) throws PostgresException, InterruptedException {
+    public Optional<Path> install(UUID id, Instant restoredAt, Instant now)
+            throws PostgresException, InterruptedException {
         if (isInstalled(id)) {
             local.unusableDataMarker().clear();
             return Optional.empty();
@@ -136,7 +139,7 @@ public final class StagedRestore {
                 throw new PostgresException("The restored data is missing from " + directory() + "; restore again");
             }
             FileTree.delete(directory());
-            prepare(copy, now);
+            prepare(copy, restoredAt);
         } catch (IOException e) {
             throw new PostgresException("Cannot install the restored data in " + copy + ": " + e, e);
         }
@@ -146,7 +149,7 @@ public final class StagedRestore {
         return retained;
     }
 
-    private void prepare(Path copy, Instant now) throws IOException, PostgresException {
+    private void prepare(Path copy, Instant restoredAt) throws IOException, PostgresException {
         EngineSettings settings = local.settings();
         DataDirectory restored =
                 new DataDirectory(copy, settings.configuration().orElse(copy));
@@ -172,7 +175,8 @@ public final class StagedRestore {
         if (TimelineHistory.restores(content).stream().noneMatch(restore -> restore.timeline() == timeline)) {
             DurableFile.replaceContent(
                     history,
-                    (content + TimelineHistory.restoreComment(timeline, now)).getBytes(StandardCharsets.ISO_8859_1));
+                    (content + TimelineHistory.restoreComment(timeline, restoredAt))
+                            .getBytes(StandardCharsets.ISO_8859_1));
         }
     }
 

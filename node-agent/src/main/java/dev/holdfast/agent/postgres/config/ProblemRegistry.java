@@ -61,7 +61,12 @@ public final class ProblemRegistry {
      */
     public void recordFailure(String task, String error) {
         NodeProblem problem = new NodeProblem(NodeProblem.Type.TASK_FAILING, "cannot " + task + ": " + error);
-        put(task, new Entry(List.of(problem), OptionalLong.of(nanoClock.getAsLong() + FAILURE_RETENTION.toNanos())));
+        report(task, problem, FAILURE_RETENTION);
+    }
+
+    /** Replaces the problems of a source with one that expires unless it is reported again. */
+    public void report(String source, NodeProblem problem, Duration retention) {
+        put(source, new Entry(List.of(problem), OptionalLong.of(nanoClock.getAsLong() + retention.toNanos())));
     }
 
     /** Runs a task, and records its failure as {@link #recordFailure} does, or clears an earlier one. */

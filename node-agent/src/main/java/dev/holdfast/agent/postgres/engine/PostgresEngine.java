@@ -50,6 +50,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,13 +195,14 @@ public final class PostgresEngine {
     /**
      * Replaces the data with a staged restore, and runs it as a primary with this quorum. The old data is retained.
      *
+     * @param restoredAt by the store's clock. A later restore to an earlier time follows the replaced timeline
      * @throws PostgresException if {@link StagedRestore#install} fails, or the restored server does not start. The old
      *     data is retained in either case
      * @throws InterruptedException if interrupted while WAL is moved or the server starts
      */
-    public ActionResult installRestore(UUID job, Map<String, String> parameters, SyncQuorum quorum)
+    public ActionResult installRestore(UUID job, Instant restoredAt, Map<String, String> parameters, SyncQuorum quorum)
             throws PostgresException, InterruptedException {
-        Optional<Path> retained = stagedRestore.install(job, clock.instant());
+        Optional<Path> retained = stagedRestore.install(job, restoredAt, clock.instant());
         startNewPrimary(parameters, quorum);
         return new ActionResult(
                 "running the restored database"

@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres.process;
 
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.InternalRole;
 import dev.holdfast.agent.postgres.Poller;
@@ -46,8 +47,8 @@ public final class IsolatedServer implements AutoCloseable {
             autovacuum = off
             restart_after_crash = off
             recovery_init_sync_method = syncfs
-            # Replay fails if the source had more prepared transactions, and would delete its commit timestamps.
-            max_prepared_transactions = 1000
+            superuser_reserved_connections = 0
+            # Replay would otherwise delete the source's commit timestamps.
             track_commit_timestamp = on
             lc_messages = 'C'
             log_line_prefix = ''
@@ -125,12 +126,16 @@ public final class IsolatedServer implements AutoCloseable {
     /**
      * Writes the configuration. The copy's {@code postgresql.auto.conf} must have been moved away.
      *
-     * @throws IOException if a configuration file cannot be written
+     * <p>A promoted server writes its limits into the WAL, and any hot standby with lower ones stops replaying there. The
+     * server therefore gets no higher limits than the copy's control file has.
+     *
+     * @throws IOException if the control file cannot be read, or a configuration file cannot be written
      * @throws PostgresException if the copy's {@code PG_VERSION} cannot be read
      */
     public void configure(Map<String, String> parameters) throws IOException, PostgresException {
         StringBuilder content = new StringBuilder(ISOLATION);
         Map<String, String> all = new TreeMap<>(parameters);
+        all.putAll(ControlFile.readLimits(data()));
         // Startup fails if the source had more replication origins than this.
         all.put(
                 new DataDirectory(data(), data()).majorVersion() < 18

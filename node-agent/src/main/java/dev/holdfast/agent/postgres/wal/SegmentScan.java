@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The commits that start in one WAL segment, read up to the first one after a time limit. Preparing a transaction and
@@ -20,7 +21,8 @@ public record SegmentScan(Optional<Commit> last, Optional<Commit> next, Lsn end,
     /**
      * A commit record.
      *
-     * @param time the highest timestamp of the scan so far. Concurrent commits are not quite in the order of their own
+     * @param time its timestamp, or that of the previous commit if that is slightly later. Concurrent commits are not
+     *     quite in the order of their timestamps
      */
     public record Commit(Lsn start, Lsn end, Instant time) {}
 
@@ -42,7 +44,18 @@ public record SegmentScan(Optional<Commit> last, Optional<Commit> next, Lsn end,
      */
     public static SegmentScan of(Path directory, List<String> segments, Lsn from, Instant limit)
             throws PostgresException {
-        return WalReader.scanSegment(directory, segments, from, limit);
+        return of(directory, segments, from, limit, _ -> {});
+    }
+
+    /**
+     * Like {@link #of(Path, List, Lsn, Instant)}, and passes each commit up to {@code last} to the consumer.
+     *
+     * @throws PostgresException if a file cannot be read
+     */
+    public static SegmentScan of(
+            Path directory, List<String> segments, Lsn from, Instant limit, Consumer<Commit> commits)
+            throws PostgresException {
+        return WalReader.scanSegment(directory, segments, from, limit, commits);
     }
 
     public boolean hasCommits() {

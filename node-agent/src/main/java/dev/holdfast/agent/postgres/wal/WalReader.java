@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.wal;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.DivergedWal.Extent;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -195,12 +197,13 @@ final class WalReader implements AutoCloseable {
     }
 
     /** Implements {@link SegmentScan#of}. */
-    static SegmentScan scanSegment(Path directory, List<String> segments, Lsn from, Instant limit)
+    static SegmentScan scanSegment(
+            Path directory, List<String> segments, Lsn from, Instant limit, Consumer<SegmentScan.Commit> commits)
             throws PostgresException {
-        return withReader(directory, segments, reader -> reader.scanSegment(from, limit));
+        return withReader(directory, segments, reader -> reader.scanSegment(from, limit, commits));
     }
 
-    private SegmentScan scanSegment(Lsn from, Instant limit) throws IOException {
+    private SegmentScan scanSegment(Lsn from, Instant limit, Consumer<SegmentScan.Commit> commits) throws IOException {
         long segmentEnd = (from.value() / segmentSize + 1) * segmentSize;
         long end = skipContinuation(segmentEnd - segmentSize, segmentEnd);
         Optional<SegmentScan.Commit> last = Optional.empty();
@@ -233,10 +236,12 @@ final class WalReader implements AutoCloseable {
                         new Lsn(record.end()),
                         last.map(SegmentScan.Commit::time)
                                 .filter(time.get()::isBefore)
+                                .filter(time.get().plus(ClockSkew.TOLERANCE)::isAfter)
                                 .orElse(time.get()));
                 if (commit.time().isAfter(limit)) {
                     return new SegmentScan(last, Optional.of(commit), new Lsn(end), SegmentScan.Ending.COMPLETE);
                 }
+                commits.accept(commit);
                 last = Optional.of(commit);
             }
         }

@@ -3,6 +3,7 @@ package dev.holdfast.platform.client;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
+import dev.holdfast.api.agent.ClockApi;
 import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.gateway.GatewayNodesApi;
@@ -37,27 +38,18 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 public final class HttpClients {
 
     /** The interfaces that gateways and agents serve. */
-    private static final Map<Class<?>, Scope> AUDIENCES = Map.of(
-            GatewayNodesApi.class,
-            Scope.GATEWAY_STATS,
-            GatewayTrafficApi.class,
-            Scope.GATEWAY_STATS,
-            RegionTrafficApi.class,
-            Scope.GATEWAY_STATS,
-            RequestOutcomesApi.class,
-            Scope.GATEWAY_STATS,
-            AgentApi.class,
-            Scope.NODE_CONTROL,
-            AgentStreamApi.class,
-            Scope.NODE_CONTROL,
-            BackupAgentApi.class,
-            Scope.NODE_CONTROL,
-            ObjectsApi.class,
-            Scope.NODE_CONTROL,
-            UpgradeAgentApi.class,
-            Scope.NODE_CONTROL,
-            HostApi.class,
-            Scope.HOST_CONTROL);
+    private static final Map<Class<?>, Scope> AUDIENCES = Map.ofEntries(
+            Map.entry(GatewayNodesApi.class, Scope.GATEWAY_STATS),
+            Map.entry(GatewayTrafficApi.class, Scope.GATEWAY_STATS),
+            Map.entry(RegionTrafficApi.class, Scope.GATEWAY_STATS),
+            Map.entry(RequestOutcomesApi.class, Scope.GATEWAY_STATS),
+            Map.entry(AgentApi.class, Scope.NODE_CONTROL),
+            Map.entry(AgentStreamApi.class, Scope.NODE_CONTROL),
+            Map.entry(BackupAgentApi.class, Scope.NODE_CONTROL),
+            Map.entry(ClockApi.class, Scope.NODE_CONTROL),
+            Map.entry(ObjectsApi.class, Scope.NODE_CONTROL),
+            Map.entry(UpgradeAgentApi.class, Scope.NODE_CONTROL),
+            Map.entry(HostApi.class, Scope.HOST_CONTROL));
 
     private final RestClient.Builder builder;
     private final HttpClient http;

@@ -46,6 +46,8 @@ class ScopeAuthorizationTest {
             "POST /api/v1/agent/commands",
             "POST /api/v1/agent/checks",
             "POST /api/v1/agent/reload",
+            "GET /api/v1/agent/clock",
+            "PUT /api/v1/agent/clock",
             "PUT /api/v1/agent/archive",
             "DELETE /api/v1/agent/archive",
             "GET /api/v1/agent/commit-horizon",
