@@ -34,6 +34,11 @@ final class GoodBackups {
         }
     }
 
+    /** Returns the good backups, oldest first. */
+    List<StoredBackup> list() {
+        return List.copyOf(good.values());
+    }
+
     boolean contains(String label) {
         return good.containsKey(label);
     }

@@ -1,10 +1,11 @@
 package dev.holdfast.benchmarks.recovery;
 
-import static dev.holdfast.benchmarks.recovery.RestoreChecker.TIMEOUT;
-import static org.awaitility.Awaitility.await;
+import static dev.holdfast.benchmarks.recovery.Polling.TIMEOUT;
+import static dev.holdfast.benchmarks.recovery.Polling.eventually;
 
 import dev.holdfast.benchmarks.recovery.RepositoryFiles.StoredBackup;
 import dev.holdfast.benchmarks.recovery.RestoreChecker.Window;
+import dev.holdfast.benchmarks.recovery.Violations.Kind;
 import dev.holdfast.endtoend.CompactInstallation;
 import dev.holdfast.endtoend.ControlApi;
 import dev.holdfast.endtoend.DatabaseNode;
@@ -16,7 +17,6 @@ import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -27,7 +27,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
 
 /** Runs the steps of a history on a cluster, and checks the repository and the windows after each. */
@@ -35,30 +34,44 @@ final class RecoveryHistory {
 
     static final int INITIAL_FULL_BACKUPS = 2;
 
-    private static final String CLUSTER = "/api/v1/clusters/" + RestoreChecker.SOURCE;
+    static final String CLUSTER = "/api/v1/clusters/" + RestoreChecker.SOURCE;
     private static final String SNAPSHOTS = "/api/v1/snapshots";
 
     /** Within the rows of the table's second page. */
     private static final long DAMAGE_OFFSET = 8192 + 6000;
 
+    /** Clock jumps alternate between these sizes. The small one makes wrong times overlap with correct ones. */
+    private static final List<Duration> CLOCK_JUMPS = List.of(Duration.ofDays(2), Duration.ofSeconds(10));
+
+    private static final int BACKUP_ATTEMPTS = 3;
+
     private final CompactInstallation installation;
+    private final NodeHosts hosts;
+    private final NodeFaults faults;
+    private final PlainRestore plainRestore;
     private final ControlApi control;
     private final RepositoryFiles repository;
     private final Random random;
     private final Ledger ledger = new Ledger();
     private final GoodBackups backups = new GoodBackups();
     private final NavigableMap<String, Snapshot> snapshots = new TreeMap<>();
-    private final List<String> lostBackups = new ArrayList<>();
+    private final Violations violations = new Violations();
     private final Workload workload;
     private final RestoreChecker checker;
     private final boolean retentionByTime;
     private Retention retention = new Retention.ByCount(INITIAL_FULL_BACKUPS);
     private int snapshotCount;
+    private int tablespaceCount;
+    private int jumpsAhead;
+    private int jumpsBehind;
+    private int checkedTimeline;
 
     private record Snapshot(String label, Map<String, List<Integer>> tables) {}
 
     RecoveryHistory(
             CompactInstallation installation,
+            NodeHosts hosts,
+            PlainRestore plainRestore,
             int copyPort,
             RepositoryFiles repository,
             Random random,
@@ -69,7 +82,10 @@ final class RecoveryHistory {
         this.random = random;
         this.retentionByTime = retentionByTime;
         this.workload = new Workload(installation, ledger, random);
-        this.checker = new RestoreChecker(installation, copyPort, ledger, workload, random);
+        this.checker = new RestoreChecker(installation, copyPort, ledger, workload, random, violations);
+        this.hosts = hosts;
+        this.plainRestore = plainRestore;
+        this.faults = new NodeFaults(installation, hosts, repository, workload, random, violations);
     }
 
     /** Waits for the first backup, and creates the tables. */
@@ -89,12 +105,23 @@ final class RecoveryHistory {
             case TAKE_SNAPSHOT -> takeSnapshot();
             case DELETE_SNAPSHOT -> deleteSnapshot();
             case CHANGE_RETENTION -> changeRetention();
-            case CRASH_PRIMARY, SWITCH_OVER -> replacePrimary(step == HistoryStep.CRASH_PRIMARY);
+            case CRASH_PRIMARY -> faults.crashPrimary();
+            case SWITCH_OVER -> faults.switchOver();
             case RESTORE_IN_PLACE -> restoreInPlace();
             case STALL_ARCHIVER -> stallArchiver();
             case DAMAGE_PAGE -> backUpDamagedPage();
             case REMOVE_FILE -> removeFile();
             case HIDE_BACKUP_INFO -> backUpWithoutBackupInfo();
+            case PREPARE -> workload.prepare();
+            case FINISH_PREPARED -> workload.finishPrepared();
+            case REWIND_AFTER_PREPARE -> faults.rewindAfterPrepare();
+            case CLOCK_AHEAD -> jumpClock(CLOCK_JUMPS.get(jumpsAhead++ % CLOCK_JUMPS.size()));
+            case CLOCK_BEHIND ->
+                jumpClock(CLOCK_JUMPS.get(jumpsBehind++ % CLOCK_JUMPS.size()).negated());
+            case FILL_WAL_VOLUME -> faults.fillWalVolume();
+            case USE_TABLESPACE -> useTablespace();
+            case STOP_STANDBY -> faults.switchOverWithoutStandby();
+            case RESTORE_WITHOUT_HOLDFAST -> restoreWithoutHoldfast();
             case CHECK_WINDOWS -> checkWindows();
             case CHECK_SNAPSHOT_AND_LATEST -> checkSnapshotAndLatest();
         }
@@ -102,18 +129,21 @@ final class RecoveryHistory {
     }
 
     /** Waits until the cluster is healthy and no backup runs, and then runs the checks that need no restore. */
-    private List<Window> settle() throws IOException, SQLException {
+    private List<Window> settle() throws IOException, SQLException, InterruptedException {
         installation.database().awaitHealthy(TIMEOUT);
-        ledger.observe(eventually("the primary accepts connections").until(workload::timeline, _ -> true));
+        int timeline = eventually("the primary accepts connections").until(workload::timeline, _ -> true);
+        ledger.observe(timeline);
+        if (timeline != checkedTimeline) {
+            checker.checkPrimary();
+            checkedTimeline = timeline;
+        }
         JsonNode status = eventually("no backup is running")
                 .until(() -> control.get(CLUSTER + "/backups"), current -> !current.hasNonNull("running"));
         List<StoredBackup> stored = repository.backups();
-        Set<String> segments =
-                repository.segments().stream().map(RepositoryFiles::segmentName).collect(Collectors.toSet());
+        Set<String> segments = repository.segmentNames();
         backups.addNew(stored, true);
         for (String label : backups.removeLost(stored, segments, retention, Instant.now())) {
-            System.out.println("violation: the good backup " + label + " or its WAL was deleted");
-            lostBackups.add(label);
+            violations.report(Kind.GOOD_BACKUPS_LOST, "the good backup " + label + " or its WAL was deleted");
         }
         List<Window> windows = Window.of(status);
         checker.checkWal(windows, segments.stream().map(RepositoryFiles::number).collect(Collectors.toSet()));
@@ -123,6 +153,27 @@ final class RecoveryHistory {
     private void checkWindows() throws IOException, SQLException, InterruptedException {
         for (Window window : settle()) {
             checker.checkSample(window);
+        }
+    }
+
+    private void checkOneWindow() throws IOException, SQLException, InterruptedException {
+        List<Window> windows = settle();
+        if (!windows.isEmpty()) {
+            checker.checkSample(pick(windows));
+        }
+    }
+
+    /** Commits and archives two more transactions, and restores the time of the first if a window contains it. */
+    private void checkPresent() throws IOException, SQLException, InterruptedException {
+        workload.write();
+        int timeline = workload.timeline();
+        Instant time = ledger.commits(timeline).getLast().latest();
+        workload.write();
+        workload.archiveWal();
+        for (Window window : settle()) {
+            if (window.timeline() == timeline && window.contains(time)) {
+                checker.checkTime(window, time);
+            }
         }
     }
 
@@ -138,14 +189,15 @@ final class RecoveryHistory {
     }
 
     private void restoreInPlace() throws IOException, SQLException, InterruptedException {
-        // An earlier target would remove the table whose page is damaged in other steps.
+        // An earlier target would remove the tables that other steps need.
         List<Window> windows = settle().stream()
-                .filter(window -> ledger.expectedAt(window.timeline(), window.from()).stream()
-                        .noneMatch(Map::isEmpty))
+                .map(window -> window.notBefore(
+                        ledger.commits(window.timeline()).getFirst().latest()))
+                .filter(window -> window.contains(window.from()))
                 .toList();
         if (!windows.isEmpty()) {
             checker.restoreInPlace(pick(windows));
-            checkWindows();
+            checkOneWindow();
         }
     }
 
@@ -188,16 +240,84 @@ final class RecoveryHistory {
                 "{\"type\": \"POSTGRESQL\", \"backup\": {\"retention\": " + retention.patch() + "}}");
     }
 
-    private void replacePrimary(boolean crash) throws IOException, InterruptedException {
-        String former = installation.database().primaryNode();
-        if (crash) {
-            installation.node(former).killPostmaster();
-        } else {
-            installation.database().switchover();
+    /** Writes and takes a backup while the clock of the primary's host is wrong, and then corrects the clock. */
+    private void jumpClock(Duration skew) throws IOException, SQLException, InterruptedException {
+        String primary = installation.database().primaryNode();
+        workload.write();
+        hosts.setClock(primary, skew);
+        workload.setSkew(skew);
+        try {
+            workload.write();
+            backUp("FULL");
+        } finally {
+            hosts.setClock(primary, Duration.ZERO);
+            workload.setSkew(Duration.ZERO);
         }
-        installation.database().awaitPrimaryReplaced(former, TIMEOUT);
-        installation.database().awaitHealthy(TIMEOUT);
-        installation.database().acknowledgeFailovers();
+        checkPresent();
+        requireFullBackup();
+    }
+
+    /** Takes a full backup, if necessary after deleting those that are dated in the future, as the runbook says. */
+    private void requireFullBackup() throws IOException, InterruptedException {
+        for (int attempt = 1; attempt <= BACKUP_ATTEMPTS; attempt++) {
+            if (backUp("FULL")) {
+                return;
+            }
+            for (StoredBackup backup : repository.backups()) {
+                if (backup.completedAt().isAfter(Instant.now())
+                        && succeeds(() -> control.delete(CLUSTER + "/backups/" + backup.label() + "?cascade=true"))) {
+                    backups.harm(backup::equals);
+                }
+            }
+            // A small jump blocks backups only until its time has passed.
+            Thread.sleep(CLOCK_JUMPS.getLast().dividedBy(2));
+        }
+        violations.report(
+                Kind.BLOCKED_BACKUPS, "no full backup succeeds at " + Instant.now() + ", with a correct clock");
+    }
+
+    /** Holdfast cannot replay the creation of a tablespace, so no window may depend on that. */
+    private void useTablespace() throws IOException, SQLException, InterruptedException {
+        workload.createTablespace(hosts.tablespaceLocation());
+        if (++tablespaceCount % 2 == 0) {
+            backUp(pick(List.of("FULL", "INCREMENTAL")));
+        }
+        if (random.nextBoolean()) {
+            checkPresent();
+        }
+        workload.dropTablespace();
+        checkPresent();
+        if (random.nextBoolean()) {
+            backUp(pick(List.of("FULL", "INCREMENTAL")));
+            checkPresent();
+        }
+    }
+
+    /** Restores the oldest good backup from which the archive leads to the primary's latest commit. */
+    private void restoreWithoutHoldfast() throws IOException, SQLException, InterruptedException {
+        workload.write();
+        long lastSegment = workload.segment();
+        workload.archiveWal();
+        settle();
+        Optional<Lineage> lineage = Lineage.read(repository, workload.timeline());
+        Set<String> segments = repository.segmentNames();
+        Optional<StoredBackup> oldest = backups.list().stream()
+                .filter(backup -> lineage.isPresent() && lineage.get().leadsTo(lastSegment, backup, segments))
+                .findFirst();
+        if (oldest.isEmpty()) {
+            System.out.println("no good backup is followed by continuous WAL");
+            return;
+        }
+        String description = "restore of " + oldest.get().label() + " without Holdfast";
+        System.out.println(description);
+        try (PlainRestore.Server server = plainRestore.start(oldest.get().label(), workload.timeline())) {
+            Optional<String> failure = server.awaitEndOfRecovery();
+            if (failure.isPresent()) {
+                violations.report(Kind.WRONG_RESTORES, description + " " + failure.get());
+            } else {
+                checker.compare(description, server.port(), List.of(ledger.tables()));
+            }
+        }
     }
 
     /** The last commits stay in an unfinished segment, while an earlier segment is uploaded after them. */
@@ -214,9 +334,7 @@ final class RecoveryHistory {
         } finally {
             primary.signalChildren("archiver", "CONT");
         }
-        eventually("the archiver has caught up")
-                .until(() -> workload.query("SELECT name FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'")
-                        .isEmpty());
+        workload.awaitArchiver();
     }
 
     /** Takes a full and a differential backup, as the default schedule does, and then repairs the page. */
@@ -243,7 +361,7 @@ final class RecoveryHistory {
         } finally {
             invertFourBytes(file);
         }
-        checkWindows();
+        checkOneWindow();
     }
 
     private static void invertFourBytes(Path file) throws IOException {
@@ -324,14 +442,6 @@ final class RecoveryHistory {
         }
     }
 
-    private static ConditionFactory eventually(String description) {
-        return await(description)
-                .atMost(TIMEOUT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(500))
-                .ignoreExceptionsMatching(e -> e instanceof IOException || e instanceof SQLException);
-    }
-
     private <T> T pick(List<T> values) {
         return values.get(random.nextInt(values.size()));
     }
@@ -340,7 +450,7 @@ final class RecoveryHistory {
         return checker;
     }
 
-    int lostBackups() {
-        return lostBackups.size();
+    Violations violations() {
+        return violations;
     }
 }

@@ -10,9 +10,12 @@ import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.testing.OptionalTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -28,6 +31,14 @@ import picocli.CommandLine.Option;
                 + " is deleted, in a random history of writes, backups, restores and faults.")
 final class RecoveryHistoryBenchmark extends Benchmark {
 
+    /** Little WAL is retained, so that a few segments exceed it. */
+    private static final Map<String, String> PARAMETERS = Map.of(
+            "track_commit_timestamp", "on",
+            "max_prepared_transactions", Integer.toString(Workload.MAX_PREPARED),
+            "wal_keep_size", "32MB",
+            "min_wal_size", "32MB",
+            "max_wal_size", "64MB");
+
     @Option(
             names = "--seed",
             paramLabel = "N",
@@ -41,6 +52,13 @@ final class RecoveryHistoryBenchmark extends Benchmark {
             defaultValue = "300",
             description = "The length of the history (default: ${DEFAULT-VALUE}).")
     private int steps;
+
+    @Option(
+            names = "--only",
+            paramLabel = "STEP",
+            split = ",",
+            description = "Run these steps in this order, instead of a random history: ${COMPLETION-CANDIDATES}.")
+    private List<HistoryStep> only = new ArrayList<>();
 
     @Option(
             names = "--build",
@@ -75,7 +93,8 @@ final class RecoveryHistoryBenchmark extends Benchmark {
     @Override
     protected Optional<String> missingPrerequisite() {
         return ExternalPrograms.missingPrerequisite("postgresql pgbackrest", binDir.resolve("postgres"), pgbackrest)
-                .map(reason -> reason + ", and set --bin-dir");
+                .map(reason -> reason + ", and set --bin-dir")
+                .or(NodeHosts::missingPrerequisite);
     }
 
     @Override
@@ -85,14 +104,18 @@ final class RecoveryHistoryBenchmark extends Benchmark {
                 "repository", Map.of("directory", repository.toString()),
                 "schedule", Map.of(),
                 "retention", Map.of("fullBackups", RecoveryHistory.INITIAL_FULL_BACKUPS));
-        try (CompactInstallation installation =
-                new CompactInstallation(data.resolve("holdfast"), build.toAbsolutePath())) {
-            installation.start(
-                    binDir, pgbackrest, Map.of("backup", backup, "parameters", Map.of("track_commit_timestamp", "on")));
+        RepositoryFiles files = new RepositoryFiles(repository, RestoreChecker.SOURCE);
+        try (NodeHosts hosts = new NodeHosts(data.resolve("hosts").toAbsolutePath());
+                CompactInstallation installation =
+                        new CompactInstallation(data.resolve("holdfast"), build.toAbsolutePath())) {
+            installation.wrapAgents(hosts::commandPrefix);
+            installation.start(binDir, pgbackrest, Map.of("backup", backup, "parameters", PARAMETERS));
             RecoveryHistory history = new RecoveryHistory(
                     installation,
-                    installation.addEmptyCluster(RestoreChecker.COPY),
-                    new RepositoryFiles(repository, RestoreChecker.SOURCE),
+                    hosts,
+                    new PlainRestore(installation, hosts, files, build, binDir, pgbackrest),
+                    installation.addEmptyCluster(RestoreChecker.COPY, PARAMETERS),
+                    files,
                     new Random(~seed),
                     !retentionByCount);
             history.start();
@@ -102,32 +125,41 @@ final class RecoveryHistoryBenchmark extends Benchmark {
 
     /** The kinds of steps depend only on the seed. Their details also depend on what the repository contains. */
     private BenchmarkResult run(RecoveryHistory history) throws Exception {
-        Random schedule = new Random(seed);
-        Map<HistoryStep, Integer> counts = new EnumMap<>(HistoryStep.class);
+        List<HistoryStep> schedule = new ArrayList<>(only);
+        if (only.isEmpty()) {
+            schedule.addAll(HistoryStep.schedule(steps - 1, new Random(seed)));
+            schedule.add(HistoryStep.CHECK_WINDOWS);
+        }
+        Map<HistoryStep, List<Duration>> durations = new EnumMap<>(HistoryStep.class);
         int completed = 0;
         try {
-            for (; completed < steps; completed++) {
-                HistoryStep step = completed == steps - 1 ? HistoryStep.CHECK_WINDOWS : HistoryStep.next(schedule);
-                System.out.println(Instant.now() + " step " + (completed + 1) + ": " + step);
+            for (HistoryStep step : schedule) {
+                Instant start = Instant.now();
+                System.out.println(start + " step " + (completed + 1) + ": " + step);
                 history.run(step);
-                counts.merge(step, 1, Integer::sum);
+                durations.computeIfAbsent(step, _ -> new ArrayList<>()).add(Duration.between(start, Instant.now()));
+                completed++;
             }
         } catch (Exception e) {
             System.out.println("the history cannot continue: " + e);
         }
-        MarkdownTable table = new MarkdownTable("Step", "Count");
-        counts.forEach((step, count) -> table.row(step, count));
+        MarkdownTable table = new MarkdownTable("Step", "Count", "Seconds");
+        durations.forEach((step, each) -> table.row(
+                step,
+                each.size(),
+                each.stream().reduce(Duration.ZERO, Duration::plus).toSeconds()));
         RestoreChecker checker = history.checker();
         ResultLine line = new ResultLine()
                 .add("seed", seed)
                 .add("steps", completed)
                 .add("correct_restores", checker.correctRestores())
-                .add("wrong_restores", checker.wrongRestores())
-                .add("false_windows", checker.falseWindows())
-                .add("good_backups_lost", history.lostBackups());
-        boolean passed = completed == steps
-                && checker.correctRestores() > 0
-                && checker.wrongRestores() + checker.falseWindows() + history.lostBackups() == 0;
+                .add("ambiguous_targets", checker.ambiguousTargets());
+        for (Violations.Kind kind : Violations.Kind.values()) {
+            line.add(kind.name().toLowerCase(Locale.ROOT), history.violations().count(kind));
+        }
+        boolean passed = completed == schedule.size()
+                && (checker.correctRestores() > 0 || !only.isEmpty())
+                && history.violations().isEmpty();
         List<String> versions = List.of(
                 ExternalPrograms.version(
                         "PostgreSQL", binDir.resolve("postgres").toString(), "--version"),

@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.recovery;
 
+import dev.holdfast.endtoend.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,8 +8,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -39,11 +42,7 @@ record RepositoryFiles(Path root, String stanza) {
             String first = field(text, "backup-archive-start").orElseThrow();
             String last = field(text, "backup-archive-stop").orElseThrow();
             List<String> wal = LongStream.rangeClosed(number(first), number(last))
-                    .mapToObj(segment -> "%s%08X%08X"
-                            .formatted(
-                                    first.substring(0, 8),
-                                    segment / SEGMENTS_PER_HIGH_WORD,
-                                    segment % SEGMENTS_PER_HIGH_WORD))
+                    .mapToObj(segment -> segmentName(timeline(first), segment))
                     .toList();
             Instant completedAt = Instant.ofEpochSecond(
                     Long.parseLong(field(text, "backup-timestamp-stop").orElseThrow()));
@@ -62,6 +61,25 @@ record RepositoryFiles(Path root, String stanza) {
         return find(root.resolve("archive").resolve(stanza), "\\p{XDigit}{24}-\\p{XDigit}{40}(\\.\\w+)?");
     }
 
+    Set<String> segmentNames() throws IOException {
+        return segments().stream().map(RepositoryFiles::segmentName).collect(Collectors.toSet());
+    }
+
+    /** Forbids or permits writes to the archive. PostgreSQL and pgBackRest do not have the privileges of root. */
+    void setArchiveWritable(boolean writable) throws IOException {
+        SystemCommand.run(
+                "find",
+                root.resolve("archive").toString(),
+                "-ignore_readdir_race",
+                "-type",
+                "d",
+                "-exec",
+                "chmod",
+                writable ? "u+w" : "a-w",
+                "{}",
+                "+");
+    }
+
     List<Path> historyFiles() throws IOException {
         return find(root.resolve("archive").resolve(stanza), "\\p{XDigit}{8}\\.history");
     }
@@ -69,6 +87,14 @@ record RepositoryFiles(Path root, String stanza) {
     /** Returns the name that PostgreSQL gave to an archived segment. */
     static String segmentName(Path file) {
         return file.getFileName().toString().substring(0, 24);
+    }
+
+    static String segmentName(int timeline, long number) {
+        return "%08X%08X%08X".formatted(timeline, number / SEGMENTS_PER_HIGH_WORD, number % SEGMENTS_PER_HIGH_WORD);
+    }
+
+    static int timeline(String segmentName) {
+        return Integer.parseInt(segmentName, 0, 8, 16);
     }
 
     /** Returns the number of a segment: its first LSN divided by the segment size. */

@@ -1,9 +1,11 @@
 package dev.holdfast.benchmarks.recovery;
 
+import static dev.holdfast.benchmarks.recovery.Polling.TIMEOUT;
+
+import dev.holdfast.benchmarks.recovery.Violations.Kind;
 import dev.holdfast.endtoend.CompactInstallation;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -14,6 +16,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -25,7 +29,8 @@ final class RestoreChecker {
     /** The cluster of one node into which samples are restored, so that they do not change the history. */
     static final String COPY = "copy";
 
-    static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Pattern OFFERED_LSN =
+            Pattern.compile("(?:target\\.lsn to|\\),?(?: or)?) (\\p{XDigit}{1,8}/\\p{XDigit}{1,8})");
 
     private static final int READ_ATTEMPTS = 60;
 
@@ -34,9 +39,9 @@ final class RestoreChecker {
     private final Ledger ledger;
     private final Workload workload;
     private final Random random;
-    private final Set<String> wrongRestores = new TreeSet<>();
-    private final Set<String> falseWindows = new TreeSet<>();
+    private final Violations violations;
     private int correctRestores;
+    private int ambiguousTargets;
 
     /** An advertised recovery window. */
     record Window(int timeline, Instant from, Instant until) {
@@ -51,12 +56,23 @@ final class RestoreChecker {
                     .toList();
         }
 
+        Window notBefore(Instant time) {
+            return time.isAfter(from) ? new Window(timeline, time, until) : this;
+        }
+
         boolean contains(Instant time) {
             return !time.isBefore(from) && !time.isAfter(until);
         }
     }
 
-    RestoreChecker(CompactInstallation installation, int copyPort, Ledger ledger, Workload workload, Random random) {
+    RestoreChecker(
+            CompactInstallation installation,
+            int copyPort,
+            Ledger ledger,
+            Workload workload,
+            Random random,
+            Violations violations) {
+        this.violations = violations;
         this.installation = installation;
         this.copyPort = copyPort;
         this.ledger = ledger;
@@ -69,10 +85,11 @@ final class RestoreChecker {
         for (Window window : windows) {
             ledger.commits(window.timeline()).stream()
                     .filter(commit -> window.contains(commit.earliest()) && window.contains(commit.latest()))
+                    .filter(commit -> window.contains(commit.latest().minus(commit.skew())))
                     .filter(commit -> !archivedSegments.contains(commit.segment()))
                     .findFirst()
-                    .ifPresent(commit -> report(
-                            falseWindows,
+                    .ifPresent(commit -> violations.report(
+                            Kind.FALSE_WINDOWS,
                             "timeline %d is advertised at %s, but segment %X is not archived"
                                     .formatted(window.timeline(), commit.latest(), commit.segment())));
         }
@@ -83,6 +100,19 @@ final class RestoreChecker {
         restore(COPY, window, sample(window));
     }
 
+    /** Restores this time of the window into the copy. */
+    void checkTime(Window window, Instant time) throws IOException, InterruptedException {
+        restore(COPY, window, time);
+    }
+
+    /** Checks that the primary has every acknowledged commit and prepared transaction, and nothing else. */
+    void checkPrimary() throws IOException, SQLException, InterruptedException {
+        Map<String, List<Integer>> tables = read(installation.readWritePort());
+        if (!tables.equals(ledger.tables())) {
+            violations.report(Kind.WRONG_PRIMARIES, "the primary has " + describeDifference(tables, ledger.tables()));
+        }
+    }
+
     /**
      * Restores a sampled time of the window in place, and continues the ledger from there.
      *
@@ -90,21 +120,25 @@ final class RestoreChecker {
      */
     void restoreInPlace(Window window) throws IOException, InterruptedException {
         Instant time = sample(window);
-        int wrongBefore = wrongRestores.size();
+        int wrongBefore = violations.count(Kind.WRONG_RESTORES);
         restore(SOURCE, window, time).ifPresent(tables -> ledger.restore(window.timeline(), time, tables));
-        if (wrongRestores.size() > wrongBefore) {
+        if (violations.count(Kind.WRONG_RESTORES) > wrongBefore) {
             throw new IllegalStateException("the cluster was replaced with wrong data");
         }
     }
 
     /** Restores a snapshot whose files are intact into the copy. */
     void checkSnapshot(String name, Map<String, List<Integer>> expected) throws IOException, InterruptedException {
-        restore(COPY, Map.of("snapshot", name), List.of(expected), true);
+        restore(COPY, Map.of("snapshot", name), List.of(expected), _ -> false);
     }
 
-    /** Restores to the end of the archive. Holdfast may refuse, but must not omit a commit. */
+    /** Restores to the end of the archive. Holdfast may refuse before the cutover, but must not omit a commit. */
     void checkLatest() throws IOException, InterruptedException {
-        restore(COPY, Map.of(), List.of(ledger.tables()), false);
+        restore(
+                COPY,
+                Map.of(),
+                List.of(ledger.tables()),
+                failure -> failure.matches("(?s).*(target-not-recoverable|data is unchanged).*"));
     }
 
     /** Picks an end of the window, the time of a commit, or the microsecond before a commit. */
@@ -124,32 +158,58 @@ final class RestoreChecker {
     private Optional<Map<String, List<Integer>>> restore(String cluster, Window window, Instant time)
             throws IOException, InterruptedException {
         Map<String, Object> target = Map.of("time", time.toString(), "timeline", window.timeline());
-        return restore(cluster, target, ledger.expectedAt(window.timeline(), time), true);
+        List<String> offered = new ArrayList<>();
+        Optional<Map<String, List<Integer>>> tables =
+                restore(cluster, target, ledger.expectedAt(window.timeline(), time), failure -> {
+                    OFFERED_LSN.matcher(failure).results().forEach(lsn -> offered.add(lsn.group(1)));
+                    return !offered.isEmpty() && ledger.isAmbiguous(window.timeline(), time);
+                });
+        if (!offered.isEmpty()) {
+            ambiguousTargets++;
+            Map<String, Object> choice = Map.of("lsn", offered.getLast(), "timeline", window.timeline());
+            restore(COPY, choice, ledger.expectedFrom(window.timeline(), time), _ -> false);
+        }
+        return tables;
     }
 
-    /** Returns the restored tables if they are correct. */
+    /**
+     * Returns the restored tables if they are correct.
+     *
+     * @param isValidRefusal decides from its message whether a failure is permitted
+     */
     private Optional<Map<String, List<Integer>>> restore(
-            String cluster, Map<String, Object> target, List<Map<String, List<Integer>>> expected, boolean advertised)
+            String cluster,
+            Map<String, Object> target,
+            List<Map<String, List<Integer>>> expected,
+            Predicate<String> isValidRefusal)
             throws IOException, InterruptedException {
         String description = "restore of " + target + " into " + cluster;
         Optional<String> failure = run(cluster, target);
         if (failure.isPresent()) {
-            if (advertised) {
-                report(falseWindows, description + " failed: " + failure.get());
-            } else {
+            if (isValidRefusal.test(failure.get())) {
                 System.out.println(description + " was refused: " + failure.get());
+            } else {
+                violations.report(Kind.FALSE_WINDOWS, description + " failed: " + failure.get());
             }
             return Optional.empty();
         }
+        return compare(description, cluster.equals(COPY) ? copyPort : installation.readWritePort(), expected);
+    }
+
+    /** Returns the tables of a restored server if they are among the expected ones. */
+    Optional<Map<String, List<Integer>>> compare(
+            String description, int port, List<Map<String, List<Integer>>> expected)
+            throws IOException, InterruptedException {
         try {
-            Map<String, List<Integer>> tables = read(cluster.equals(COPY) ? copyPort : installation.readWritePort());
+            Map<String, List<Integer>> tables = read(port);
             if (expected.contains(tables)) {
                 correctRestores++;
                 return Optional.of(tables);
             }
-            report(wrongRestores, description + " gave " + describeDifference(tables, expected.getLast()));
+            violations.report(
+                    Kind.WRONG_RESTORES, description + " gave " + describeDifference(tables, expected.getLast()));
         } catch (SQLException e) {
-            report(wrongRestores, description + " succeeded, but is unreadable: " + e.getMessage());
+            violations.report(Kind.WRONG_RESTORES, description + " succeeded, but is unreadable: " + e.getMessage());
         }
         return Optional.empty();
     }
@@ -200,21 +260,12 @@ final class RestoreChecker {
                 .toString();
     }
 
-    private static void report(Set<String> violations, String violation) {
-        if (violations.add(violation)) {
-            System.out.println("violation: " + violation);
-        }
-    }
-
     int correctRestores() {
         return correctRestores;
     }
 
-    int wrongRestores() {
-        return wrongRestores.size();
-    }
-
-    int falseWindows() {
-        return falseWindows.size();
+    /** Returns how many restores were refused with LSNs, because a wrong clock had made their time ambiguous. */
+    int ambiguousTargets() {
+        return ambiguousTargets;
     }
 }

@@ -2,10 +2,12 @@ package dev.holdfast.benchmarks.recovery;
 
 import dev.holdfast.endtoend.CompactInstallation;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -24,6 +26,14 @@ final class Workload {
     /** Never written after its creation, so damage to it stays. */
     static final String COLD_TABLE = "cold";
 
+    /** The entry among the tables that lists the open prepared transactions, by the row that each inserts. */
+    private static final String PREPARED = "prepared transactions";
+
+    /** Written only by prepared transactions, whose locks would block other steps. */
+    private static final String TWO_PHASE_TABLE = "postgres.two_phase";
+
+    static final int MAX_PREPARED = 8;
+
     private static final String MAIN = "postgres";
     private static final String SEGMENT = "SELECT floor((pg_current_wal_insert_lsn() - '0/0') / 16777216)";
     private static final int COLD_ROWS = 1_000;
@@ -32,6 +42,7 @@ final class Workload {
     private final Ledger ledger;
     private final Random random;
     private int nextId = 1;
+    private Duration skew = Duration.ZERO;
 
     Workload(CompactInstallation installation, Ledger ledger, Random random) {
         this.installation = installation;
@@ -39,13 +50,22 @@ final class Workload {
         this.random = random;
     }
 
+    /** Records how far the primary's clock is ahead of the true time from now on. */
+    void setSkew(Duration skew) {
+        this.skew = skew;
+    }
+
     void createTables() throws IOException, SQLException {
         commit(
                 MAIN,
-                "CREATE TABLE public.%s AS SELECT generate_series(1, %d) AS id".formatted(COLD_TABLE, COLD_ROWS),
-                tables -> tables.put(
-                        MAIN + "." + COLD_TABLE,
-                        IntStream.rangeClosed(1, COLD_ROWS).boxed().toList()));
+                "CREATE TABLE public.%s AS SELECT generate_series(1, %d) AS id; CREATE TABLE public.two_phase (id int)"
+                        .formatted(COLD_TABLE, COLD_ROWS),
+                tables -> {
+                    tables.put(
+                            MAIN + "." + COLD_TABLE,
+                            IntStream.rangeClosed(1, COLD_ROWS).boxed().toList());
+                    tables.put(TWO_PHASE_TABLE, List.of());
+                });
         query("VACUUM FREEZE public." + COLD_TABLE);
         createTable(MAIN);
     }
@@ -90,13 +110,84 @@ final class Workload {
         }
     }
 
+    /** Prepares a transaction that inserts a row, and leaves it open. */
+    void prepare() throws IOException, SQLException {
+        if (prepared().size() == MAX_PREPARED) {
+            finishPrepared();
+        }
+        int id = nextId++;
+        changeWithoutCommit(
+                "BEGIN; INSERT INTO public.two_phase VALUES (%d); PREPARE TRANSACTION '%d'".formatted(id, id),
+                tables -> tables.put(PREPARED, with(prepared(), id)));
+    }
+
+    /** Commits or rolls back a prepared transaction, if there is one. */
+    void finishPrepared() throws IOException, SQLException {
+        if (prepared().isEmpty()) {
+            return;
+        }
+        List<Integer> open = new ArrayList<>(prepared());
+        int id = open.remove(/* index */ random.nextInt(open.size()));
+        Consumer<Map<String, List<Integer>>> close =
+                tables -> tables.compute(PREPARED, (_, _) -> open.isEmpty() ? null : open);
+        if (random.nextInt(3) == 0) {
+            changeWithoutCommit("ROLLBACK PREPARED '" + id + "'", close);
+            return;
+        }
+        try (Connection connection = installation.connect()) {
+            long segment = segment();
+            List<String> xid = query(connection, "SELECT transaction FROM pg_prepared_xacts WHERE gid = '" + id + "'");
+            query(connection, "COMMIT PREPARED '" + id + "'");
+            Instant time = commitTime(connection, xid.getFirst());
+            List<Integer> rows = with(ledger.tables().getOrDefault(TWO_PHASE_TABLE, List.of()), id);
+            record(time, time, segment, close.andThen(tables -> tables.put(TWO_PHASE_TABLE, rows)));
+        }
+    }
+
+    private List<Integer> prepared() {
+        return ledger.tables().getOrDefault(PREPARED, List.of());
+    }
+
+    private static List<Integer> with(List<Integer> ids, int id) {
+        return Stream.concat(ids.stream(), Stream.of(id)).sorted().toList();
+    }
+
+    /** A restore to a time stops at a commit, so it must contain this change only from the next commit on. */
+    private void changeWithoutCommit(String sql, Consumer<Map<String, List<Integer>>> effect)
+            throws IOException, SQLException {
+        long segment = segment();
+        Instant before = Instant.now().truncatedTo(ChronoUnit.MICROS);
+        query(sql);
+        try (Connection connection = installation.connect()) {
+            String xid = query(
+                            connection,
+                            "SELECT pg_current_xact_id()::xid FROM pg_logical_emit_message(true, 'history', '')")
+                    .getFirst();
+            record(before, commitTime(connection, xid), segment, effect);
+        }
+    }
+
+    /** Creates a tablespace with a table that has a row. */
+    void createTablespace(Path location) throws IOException, SQLException {
+        query("CREATE TABLESPACE extra LOCATION '" + location + "'");
+        commit(
+                MAIN,
+                "CREATE TABLE public.in_tablespace TABLESPACE extra AS SELECT 1 AS id",
+                tables -> tables.put(MAIN + ".in_tablespace", List.of(1)));
+    }
+
+    void dropTablespace() throws IOException, SQLException {
+        commit(MAIN, "DROP TABLE public.in_tablespace", tables -> tables.remove(MAIN + ".in_tablespace"));
+        query("DROP TABLESPACE extra");
+    }
+
     private void createTable(String database) throws IOException, SQLException {
         String table = database + ".t" + nextId++;
         change(table, "CREATE TABLE %s (id integer PRIMARY KEY)", tables -> tables.put(table, List.of()));
     }
 
     private void dropDatabase(String database) throws IOException, SQLException {
-        long segment = Long.parseLong(query(SEGMENT).getFirst());
+        long segment = segment();
         Instant before = Instant.now().truncatedTo(ChronoUnit.MICROS);
         query("DROP DATABASE " + database + " WITH (FORCE)");
         Instant after = Instant.now().truncatedTo(ChronoUnit.MICROS);
@@ -109,7 +200,6 @@ final class Workload {
         commit(table.substring(0, dot), sql.formatted("public" + table.substring(dot)), effect);
     }
 
-    /** Needs {@code track_commit_timestamp}, which gives the time in the commit record. */
     private void commit(String database, String sql, Consumer<Map<String, List<Integer>>> effect)
             throws IOException, SQLException {
         try (Connection connection = installation.connect(installation.readWritePort(), database)) {
@@ -118,17 +208,38 @@ final class Workload {
             query(connection, sql);
             String xid = query(connection, "SELECT pg_current_xact_id()::xid").getFirst();
             connection.commit();
-            String micros = "SELECT (extract(epoch FROM pg_xact_commit_timestamp('" + xid + "')) * 1e6)::bigint";
-            Instant time =
-                    Instant.EPOCH.plus(Long.parseLong(query(connection, micros).getFirst()), ChronoUnit.MICROS);
+            Instant time = commitTime(connection, xid);
             record(time, time, segment, effect);
         }
+    }
+
+    /** Needs {@code track_commit_timestamp}, which gives the time in the commit record. */
+    private static Instant commitTime(Connection connection, String xid) throws SQLException {
+        String micros = "SELECT (extract(epoch FROM pg_xact_commit_timestamp('" + xid + "')) * 1e6)::bigint";
+        return Instant.EPOCH.plus(Long.parseLong(query(connection, micros).getFirst()), ChronoUnit.MICROS);
     }
 
     private void record(Instant earliest, Instant latest, long segment, Consumer<Map<String, List<Integer>>> effect) {
         Map<String, List<Integer>> tables = new HashMap<>(ledger.tables());
         effect.accept(tables);
-        ledger.add(new Ledger.Commit(earliest, latest, segment, Map.copyOf(tables)));
+        ledger.add(new Ledger.Commit(earliest, latest, skew, segment, Map.copyOf(tables)));
+    }
+
+    /** Returns the number of the WAL segment that the primary writes. */
+    long segment() throws IOException, SQLException {
+        return Long.parseLong(query(SEGMENT).getFirst());
+    }
+
+    /** Completes the current WAL segment, and waits until the primary has archived all that are complete. */
+    void archiveWal() throws IOException, SQLException {
+        query("SELECT pg_switch_wal()");
+        awaitArchiver();
+    }
+
+    void awaitArchiver() {
+        Polling.eventually("the archiver has caught up")
+                .until(() -> query("SELECT name FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'")
+                        .isEmpty());
     }
 
     /** Returns the primary's timeline. */
@@ -139,12 +250,16 @@ final class Workload {
                 16);
     }
 
-    /** Reads every table of every database of a server, in the form of {@link Ledger.Commit#tables}. */
+    /** Reads every table of every database of a server, and its prepared transactions, in the form of {@link Ledger.Commit#tables}. */
     Map<String, List<Integer>> readTables(int port) throws IOException, SQLException {
         Map<String, List<Integer>> tables = new TreeMap<>();
         List<String> databases;
         try (Connection connection = installation.connect(port, MAIN)) {
             databases = query(connection, "SELECT datname FROM pg_database WHERE NOT datistemplate");
+            List<String> open = query(connection, "SELECT gid::int FROM pg_prepared_xacts ORDER BY 1");
+            if (!open.isEmpty()) {
+                tables.put(PREPARED, open.stream().map(Integer::valueOf).toList());
+            }
         }
         for (String database : databases) {
             try (Connection connection = installation.connect(port, database)) {
@@ -166,7 +281,7 @@ final class Workload {
         }
     }
 
-    private static List<String> query(Connection connection, String sql) throws SQLException {
+    static List<String> query(Connection connection, String sql) throws SQLException {
         List<String> values = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             if (statement.execute(sql)) {
@@ -181,7 +296,7 @@ final class Workload {
 
     private List<String> hotTables() {
         Stream<String> tables = ledger.tables().keySet().stream();
-        return tables.filter(table -> !table.endsWith(COLD_TABLE)).sorted().toList();
+        return tables.filter(table -> table.matches(".*\\.t\\d+")).sorted().toList();
     }
 
     private String pick(List<String> names) {

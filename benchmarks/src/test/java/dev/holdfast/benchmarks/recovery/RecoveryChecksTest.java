@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -25,8 +26,8 @@ class RecoveryChecksTest {
     @Test
     void timeIncludesItsCommitAndAllowsBothOutcomesOfAnInexactOne() {
         ledger.observe(1);
-        ledger.add(new Ledger.Commit(at(10), at(10), 1, rows(1)));
-        ledger.add(new Ledger.Commit(at(20), at(22), 1, rows(2)));
+        ledger.add(new Ledger.Commit(at(10), at(10), Duration.ZERO, 1, rows(1)));
+        ledger.add(new Ledger.Commit(at(20), at(22), Duration.ZERO, 1, rows(2)));
 
         assertThat(ledger.expectedAt(1, at(9))).containsExactly(Map.of());
         assertThat(ledger.expectedAt(1, at(10))).containsExactly(rows(1));
@@ -37,14 +38,51 @@ class RecoveryChecksTest {
     @Test
     void restoreStartsBranchAndKeepsTheAbandonedOne() {
         ledger.observe(1);
-        ledger.add(new Ledger.Commit(at(10), at(10), 1, rows(1)));
-        ledger.add(new Ledger.Commit(at(20), at(20), 1, rows(2)));
+        ledger.add(new Ledger.Commit(at(10), at(10), Duration.ZERO, 1, rows(1)));
+        ledger.add(new Ledger.Commit(at(20), at(20), Duration.ZERO, 1, rows(2)));
 
         ledger.restore(1, at(15), rows(1));
         ledger.observe(2);
 
         assertThat(ledger.expectedAt(1, at(25))).containsExactly(rows(2));
         assertThat(ledger.expectedAt(2, at(25))).containsExactly(rows(1));
+    }
+
+    @Test
+    void timeAfterClockJumpIncludesTheMisdatedCommit() {
+        ledger.observe(1);
+        ledger.add(new Ledger.Commit(at(10), at(10), Duration.ZERO, 1, rows(1)));
+        ledger.add(new Ledger.Commit(at(920), at(920), Duration.ofSeconds(900), 1, rows(2)));
+        ledger.add(new Ledger.Commit(at(30), at(30), Duration.ZERO, 1, rows(3)));
+
+        assertThat(ledger.expectedAt(1, at(15))).containsExactly(rows(1));
+        assertThat(ledger.expectedAt(1, at(25))).containsExactly(rows(1), rows(2));
+        assertThat(ledger.expectedAt(1, at(35))).containsExactly(rows(3));
+        assertThat(ledger.isAmbiguous(1, at(-15))).isFalse();
+        assertThat(ledger.isAmbiguous(1, at(35))).isTrue();
+        assertThat(ledger.isAmbiguous(1, at(960))).isFalse();
+        assertThat(ledger.expectedFrom(1, at(25))).containsExactly(rows(1), rows(2), rows(3));
+
+        ledger.restore(1, at(35), rows(3));
+        ledger.observe(2);
+        assertThat(ledger.commits(2)).hasSize(3);
+    }
+
+    @Test
+    void backupLeadsToPresentOnlyThroughContinuousWalOfTheLineage() {
+        Lineage lineage = Lineage.parse(3, "# a comment\n1\t0/5000100\tno recovery target specified\n");
+        Set<String> wal = Set.of(segment(1, 3), segment(1, 4), segment(1, 5), segment(3, 5), segment(3, 6));
+
+        assertThat(lineage.leadsTo(6, backupIn(segment(1, 3)), wal)).isTrue();
+        assertThat(lineage.leadsTo(7, backupIn(segment(1, 3)), wal)).isFalse();
+        assertThat(lineage.leadsTo(6, backupIn(segment(1, 2)), wal)).isFalse();
+        assertThat(lineage.leadsTo(6, backupIn(segment(1, 5)), wal)).isFalse();
+        assertThat(lineage.leadsTo(6, backupIn(segment(2, 4)), wal)).isFalse();
+    }
+
+    @Test
+    void hundredStepsContainEveryKind() {
+        assertThat(HistoryStep.schedule(100, new Random(1))).contains(HistoryStep.values());
     }
 
     @Test
@@ -74,6 +112,14 @@ class RecoveryChecksTest {
 
         assertThat(backups.removeLost(List.of(SECOND), ALL_WAL, window, at(40))).containsExactly("1F");
         assertThat(later.removeLost(List.of(SECOND), ALL_WAL, window, at(50))).isEmpty();
+    }
+
+    private static String segment(int timeline, long number) {
+        return RepositoryFiles.segmentName(timeline, number);
+    }
+
+    private static StoredBackup backupIn(String segment) {
+        return new StoredBackup("1F", Optional.empty(), List.of(segment), at(10));
     }
 
     private static Instant at(long second) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,6 +51,7 @@ public final class CompactInstallation implements AutoCloseable {
     private final ControlApi control;
     private final List<ProcessDefinition> processes = new ArrayList<>();
     private Map<String, String> storeEnvironment = Map.of();
+    private Function<String, List<String>> agentPrefix = _ -> List.of();
 
     CompactInstallation(Path directory) throws IOException {
         this(directory, RunningQuickstart.home());
@@ -66,6 +68,15 @@ public final class CompactInstallation implements AutoCloseable {
         control = new ControlApi("http://127.0.0.1:" + ports.gatewayControl(), secrets.get(Secrets.ADMIN));
     }
 
+    /**
+     * Runs the agents that are started from now on through another program.
+     *
+     * @param prefix gives, for the name of a node, a command that executes its further arguments in its own process
+     */
+    public void wrapAgents(Function<String, List<String>> prefix) {
+        agentPrefix = prefix;
+    }
+
     /** Starts all processes, and declares the cluster with these additional fields in {@code postgresql}. */
     public void start(Path postgresBinDir, Path pgbackrest, Map<String, Object> postgresql) throws Exception {
         EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
@@ -78,11 +89,18 @@ public final class CompactInstallation implements AutoCloseable {
         Services services =
                 new Services(data, secrets, ports, layout, store.environment(), Http.CLIENT, caches, postgresBinDir);
         for (ProcessDefinition process : services.compactProcesses(CompactRuntime.prepare(home, data, false))) {
-            processes.add(
-                    DatabaseNodes.names().contains(process.name())
-                            ? withArgument(process, "--holdfast.agent.backup.pgbackrest=" + pgbackrest)
-                            : process);
-            supervisor.start(processes.getLast());
+            if (DatabaseNodes.names().contains(process.name())) {
+                // An argument overrides the quickstart's settings, which are in the environment.
+                List<String> argument = List.of("--holdfast.agent.backup.pgbackrest=" + pgbackrest);
+                processes.add(withCommand(process, process.command(), argument));
+                supervisor.start(withCommand(
+                        process,
+                        agentPrefix.apply(process.name()),
+                        processes.getLast().command()));
+            } else {
+                processes.add(process);
+                supervisor.start(process);
+            }
         }
         for (ProcessDefinition process : processes) {
             supervisor.awaitReady(process.name(), START_TIMEOUT);
@@ -101,11 +119,22 @@ public final class CompactInstallation implements AutoCloseable {
      * @return the port of its PostgreSQL server
      */
     public int addEmptyCluster(String cluster) throws Exception {
+        return addEmptyCluster(cluster, Map.of());
+    }
+
+    /** Like {@link #addEmptyCluster(String)}, with these declared server parameters. */
+    public int addEmptyCluster(String cluster, Map<String, String> parameters) throws Exception {
         return addCluster(
                         cluster,
                         List.of(cluster),
                         Optional.empty(),
-                        Map.of("bootstrap", "RESTORE", "failover", Map.of("durability", "ASYNC")))
+                        Map.of(
+                                "bootstrap",
+                                "RESTORE",
+                                "parameters",
+                                parameters,
+                                "failover",
+                                Map.of("durability", "ASYNC")))
                 .getFirst();
     }
 
@@ -124,7 +153,8 @@ public final class CompactInstallation implements AutoCloseable {
         for (String name : names) {
             int agentPort = FreePort.find();
             serverPorts.add(FreePort.find());
-            List<String> command = new ArrayList<>(agent.command());
+            List<String> command = new ArrayList<>(agentPrefix.apply(name));
+            command.addAll(agent.command());
             command.addAll(List.of(
                     "--server.port=" + agentPort,
                     "--holdfast.agent.cluster=" + cluster,
@@ -165,14 +195,14 @@ public final class CompactInstallation implements AutoCloseable {
     }
 
     /** Stops the agents of these nodes, and with them their servers. */
-    void stop(List<String> names) throws IOException, InterruptedException {
+    public void stop(List<String> names) throws IOException, InterruptedException {
         for (String name : names) {
             supervisor.stop(name);
         }
     }
 
     /** Starts these processes again, and waits until they are ready. */
-    void restart(List<String> names) throws Exception {
+    public void restart(List<String> names) throws Exception {
         for (String name : names) {
             supervisor.restart(name, START_TIMEOUT);
         }
@@ -190,12 +220,11 @@ public final class CompactInstallation implements AutoCloseable {
                 storeEnvironment.get("HOLDFAST_STORE_PASSWORD"));
     }
 
-    /** An argument overrides the quickstart's settings, which are in the environment. */
-    private static ProcessDefinition withArgument(ProcessDefinition process, String argument) {
+    private static ProcessDefinition withCommand(ProcessDefinition process, List<String> start, List<String> end) {
         return new ProcessDefinition(
                 process.name(),
                 process.port(),
-                Stream.concat(process.command().stream(), Stream.of(argument)).toList(),
+                Stream.concat(start.stream(), end.stream()).toList(),
                 process.environment(),
                 process.log(),
                 process.readiness(),
@@ -253,7 +282,7 @@ public final class CompactInstallation implements AutoCloseable {
     }
 
     /** Connects directly to a node's server. */
-    Connection connect(String node) throws IOException, SQLException {
+    public Connection connect(String node) throws IOException, SQLException {
         return connect(ports.database(DatabaseNodes.names().indexOf(node) + 1), "postgres");
     }
 

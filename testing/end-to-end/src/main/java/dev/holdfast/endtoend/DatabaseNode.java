@@ -30,6 +30,11 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
         RunningQuickstart.signal("KILL", postmaster().orElseThrow().pid());
     }
 
+    /** Kills the postmaster and its child processes, including frozen ones. The agent keeps running. */
+    public void killServer() throws IOException, InterruptedException {
+        signal("KILL", serverProcesses());
+    }
+
     /** Freezes only the WAL senders. The server keeps committing, but the standbys receive no WAL. */
     public void freezeWalSenders() throws IOException, InterruptedException {
         signalChildren("walsender", "STOP");
@@ -38,9 +43,16 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
     /** Sends a signal to the server processes whose title contains {@code role}, such as {@code archiver}. */
     public void signalChildren(String role, String signal) throws IOException, InterruptedException {
         for (ProcessHandle process : postmaster().orElseThrow().children().toList()) {
-            String title = Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
-            if (title.contains(role)) {
-                RunningQuickstart.signal(signal, process.pid());
+            try {
+                if (Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
+                        .contains(role)) {
+                    RunningQuickstart.signal(signal, process.pid());
+                }
+            } catch (IOException e) {
+                // A session may end at any time.
+                if (process.isAlive()) {
+                    throw e;
+                }
             }
         }
     }
@@ -58,9 +70,18 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
     private void signalAll(String signal) throws IOException, InterruptedException {
         List<Long> pids = new ArrayList<>(processesUsingDataDirectory());
         agent.get().ifPresent(pids::add);
-        postmaster().stream()
+        pids.addAll(serverProcesses());
+        signal(signal, pids);
+    }
+
+    private List<Long> serverProcesses() {
+        return postmaster().stream()
                 .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-                .forEach(process -> pids.add(process.pid()));
+                .map(ProcessHandle::pid)
+                .toList();
+    }
+
+    private static void signal(String signal, List<Long> pids) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", signal));
         pids.stream().distinct().map(String::valueOf).forEach(command::add);
         // One call signals all processes. Errors about processes that have already exited are ignored.

@@ -36,7 +36,7 @@ public final class SmallDisk implements AutoCloseable {
     /** Uses up the free space. The file system is shrunk first, so that this needs little memory. */
     public void fill() throws IOException {
         FileStore store = Files.getFileStore(directory);
-        resize(store.getTotalSpace() - store.getUnallocatedSpace() + HEADROOM);
+        shrink(HEADROOM);
         byte[] block = new byte[1 << 20];
         try (OutputStream output = Files.newOutputStream(filler)) {
             for (long free = store.getUsableSpace(); free > 0; free = store.getUsableSpace()) {
@@ -50,11 +50,16 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Undoes {@link #fill}. */
+    /** Shrinks the file system until only this many bytes are free. */
+    public void shrink(long freeBytes) throws IOException {
+        FileStore store = Files.getFileStore(directory);
+        resize(store.getTotalSpace() - store.getUnallocatedSpace() + freeBytes);
+    }
+
+    /** Undoes {@link #fill} and {@link #shrink}. */
     public void free() throws IOException {
-        if (Files.deleteIfExists(filler)) {
-            resize(CAPACITY);
-        }
+        Files.deleteIfExists(filler);
+        resize(CAPACITY);
     }
 
     private void resize(long bytes) throws IOException {
