@@ -32,6 +32,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +116,39 @@ class RecoveryHistoryOnPostgresIT {
 
             assertThat(node.succeed(location, BackupNode.stage(at(from))).detail())
                     .contains("[leftover] invalid");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusesBeforeCutoverIfPreparedTransactionsExceedLimit(boolean inPlace) throws Exception {
+        BackupLocation location = location();
+        Map<String, String> limit = new HashMap<>(BackupSettings.PARAMETERS);
+        limit.put("max_prepared_transactions", "2");
+        try (BackupNode source = node("db-1", BUILT_IN);
+                BackupNode empty = node("db-2", BUILT_IN)) {
+            source.agent.start().execute(1, 1, new CommandAction.Create(limit));
+            source.configure(location);
+            source.agent.sql("BEGIN; CREATE TABLE pending (); PREPARE TRANSACTION 'p'");
+            source.succeed(location, new JobAction.TakeBackup(BackupType.FULL, Optional.of("open")));
+            RecoveryTarget target = LATEST.withSnapshot(Optional.of("open"));
+            BackupNode node = inPlace ? source : empty;
+            if (inPlace) {
+                source.agent.sql("ROLLBACK PREPARED 'p'");
+                source.agent.execute(1, 2, new CommandAction.Configure(BackupSettings.PARAMETERS));
+            } else {
+                empty.agent.start();
+            }
+
+            assertThat(node.fail(location, BackupNode.stage(target)))
+                    .contains("1 prepared transactions, but max_prepared_transactions is 0");
+
+            UUID job = node.succeed(
+                            location, new JobAction.StageRestore(target, 0, Optional.empty(), limit, Optional.empty()))
+                    .id();
+            node.agent.execute(2, 3, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+            node.agent.execute(2, 4, new CommandAction.Restore(job, limit, SyncQuorum.NONE));
+            assertThat(node.agent.sql("SELECT gid FROM pg_prepared_xacts")).isEqualTo("p");
         }
     }
 

@@ -305,6 +305,7 @@ final class BackupTasks implements JobRunner {
             server.adopt(isCopy);
             UpgradeRemoval.removeFromCopy(server);
             recovery.restoreAutoConfiguration();
+            new PreparedTransactionLimit(local, binaries).require(server, request.parameters());
             staged.markStaged(id);
             return "Restored backup %s to %s: %s. The data continues on timeline %d%s.%s"
                     .formatted(
