@@ -164,7 +164,10 @@ class UpgradeFreezeOnPostgresIT {
         asApp(upgrade.source(), """
                 CREATE DOMAIN place AS xid8; CREATE TYPE progress AS (name text, seen place[]);
                 CREATE TABLE outbox (id int PRIMARY KEY, tx xid8, snapshot pg_snapshot, old txid_snapshot, nested progress,
-                    number bigint DEFAULT txid_current(), lsn pg_lsn, object oid, callback regproc, kind regtype, other bigint);
+                    number bigint DEFAULT txid_current(), lsn pg_lsn, object oid, callback regproc, kind regtype, other bigint,
+                    unused oid);
+                INSERT INTO outbox (id) VALUES (1);
+                INSERT INTO outbox (id, lsn, object, callback, kind) VALUES (2, '0/1', 16384, 'now', 'text');
                 CREATE VIEW pending AS SELECT tx FROM outbox""");
 
         assertThat(obstacles("transaction-ids"))
@@ -172,7 +175,9 @@ class UpgradeFreezeOnPostgresIT {
                 .doesNotContain("pending", "outbox.other");
         assertThat(obstacles("server-values"))
                 .contains("outbox.lsn", "outbox.object", "outbox.callback")
-                .doesNotContain("outbox.kind");
+                .doesNotContain("outbox.kind", "outbox.unused");
+        assertThat(UpgradeUnderTest.inspect(upgrade.source()).warnings())
+                .anyMatch(warning -> warning.contains("outbox.unused"));
     }
 
     @Test

@@ -3,10 +3,13 @@ package dev.holdfast.agent.upgrade;
 import dev.holdfast.agent.postgres.UpgradeNames;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.api.upgrade.UpgradeObstacle;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyOut;
 
 /**
  * Finds what logical replication would lose or fail on (PostgreSQL manual, "Logical Replication: Restrictions"). A remedy
@@ -38,7 +41,7 @@ final class Obstacles {
                 UNION ALL SELECT unnest(ARRAY[rngtypid, rngmultitypid]), rngsubtype FROM pg_range
                 UNION ALL SELECT reltype, atttypid FROM pg_attribute JOIN pg_class AS c ON c.oid = attrelid WHERE attnum > 0 AND reltype <> 0),
             types (type) AS (SELECT unnest('{%%s}'::regtype[])::oid UNION SELECT whole FROM types JOIN parts ON part = type)
-            SELECT format('%%%%s.%%%%I', c.oid::regclass, attname) FROM %s AS c JOIN pg_attribute ON attrelid = c.oid
+            SELECT format('%%%%s.%%%%I', c.oid::regclass, attname), attrelid, attname FROM %s AS c JOIN pg_attribute ON attrelid = c.oid
                 LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
             WHERE relkind = 'r' AND attnum > 0 AND (atttypid IN (SELECT type FROM types) OR %%s)""".formatted(Catalog.USER_RELATIONS);
 
@@ -103,12 +106,6 @@ final class Obstacles {
                             + " has its own counters, so readers of an outbox or event store would skip rows. Upgrade offline"
                             + " with pg_upgrade, which keeps the counters"),
             new Rule(
-                    "server-values",
-                    COLUMNS_OF_TYPES.formatted("oid, tid, cid, pg_lsn, regproc, regoper", "false"),
-                    "the columns %s store OIDs, row locations, WAL positions or ambiguous names, which mean something"
-                            + " else on another cluster. Refer to objects with regclass, regtype, regprocedure or regoperator,"
-                            + " and store the values of other servers as text; " + OFFLINE),
-            new Rule(
                     "replica-triggers",
                     """
                     SELECT tgname || ' on ' || tgrelid::regclass FROM pg_trigger WHERE tgenabled = 'A'
@@ -166,6 +163,17 @@ final class Obstacles {
             WHERE relkind = 'r' AND relreplident = 'f' AND NOT %s AND attnum > 0 AND NOT attisdropped
             GROUP BY 1""".formatted(Catalog.USER_RELATIONS, HAS_PRIMARY_KEY);
 
+    /**
+     * Selects each such column, the statement that reads it, and whether it has values. The last is null if the table is
+     * small enough to be read, and comes from the statistics otherwise.
+     */
+    private static final String SERVER_VALUES =
+            """
+            SELECT name, format('COPY %%s (%%I) TO STDOUT', c.oid::regclass, col), CASE WHEN pg_relation_size(c.oid) > 64 << 20
+                THEN NOT EXISTS (SELECT FROM pg_statistic JOIN pg_attribute ON (attrelid, attnum) = (starelid, staattnum)
+                    WHERE starelid = c.oid AND attname = col AND stanullfrac = 1) END
+            FROM (%s) AS columns (name, relation, col) JOIN pg_class AS c ON c.oid = relation ORDER BY 1""".formatted(COLUMNS_OF_TYPES.formatted("oid, tid, cid, pg_lsn, regproc, regoper", "false"));
+
     private static final String UNDEFINED_FUNCTION = "42883";
 
     private Obstacles() {}
@@ -189,6 +197,15 @@ final class Obstacles {
                                 + type.getFirst() + ". Add a primary key"));
             }
         }
+        List<String> columns = columnsWithServerValues(session);
+        if (!columns.isEmpty()) {
+            found.add(new UpgradeObstacle(
+                    "server-values",
+                    prefix + "the columns " + Catalog.summarize(columns)
+                            + " store OIDs, row locations, WAL positions or ambiguous names, which mean something else on"
+                            + " another cluster. Refer to objects with regclass, regtype, regprocedure or regoperator, and"
+                            + " store the values of other servers as text; " + OFFLINE + "."));
+        }
         List<String> functions = SearchPathCheck.run(session);
         if (!functions.isEmpty()) {
             found.add(new UpgradeObstacle(
@@ -197,6 +214,30 @@ final class Obstacles {
                             + " fail with the empty search path of replication: " + Catalog.summarize(functions)
                             + ". Qualify the names, or run ALTER FUNCTION ... SET search_path with schemas in which only"
                             + " trusted roles can create objects, followed by pg_temp."));
+        }
+        return found;
+    }
+
+    /** Many schemas, such as Keycloak's, have a column for large objects that is never used. */
+    private static List<String> columnsWithServerValues(AdminSession session) throws SQLException {
+        List<String> columns = new ArrayList<>();
+        for (List<String> column : session.rows(SERVER_VALUES)) {
+            if (column.get(2).isEmpty()
+                    ? hasValue(session, column.get(1))
+                    : column.get(2).equals("t")) {
+                columns.add(column.getFirst());
+            }
+        }
+        return columns;
+    }
+
+    /** Unlike the planning of a query, {@code COPY} evaluates no expression that the table's owner has defined. */
+    private static boolean hasValue(AdminSession session, String copy) throws SQLException {
+        CopyOut out =
+                session.connection().unwrap(PGConnection.class).getCopyAPI().copyOut(copy);
+        boolean found = false;
+        for (byte[] row = out.readFromCopy(); row != null; row = out.readFromCopy()) {
+            found |= !new String(row, StandardCharsets.UTF_8).equals("\\N\n");
         }
         return found;
     }

@@ -65,6 +65,12 @@ final class Warnings {
                     FUNCTIONS + " AND probin IS NOT NULL",
                     "the C functions %s belong to no extension. Install their libraries on all nodes of the target"),
             new Rule(
+                    "SELECT format('%s.%I', c.oid::regclass, attname) FROM " + Catalog.USER_RELATIONS
+                            + " AS c JOIN pg_attribute ON attrelid = c.oid"
+                            + " WHERE relkind = 'r' AND attnum > 0 AND atttypid = 'oid'::regtype",
+                    "the columns %s can refer to large objects. If the application creates one during the upgrade, the"
+                            + " listeners cannot move while it exists"),
+            new Rule(
                     "SELECT srvname FROM pg_foreign_server",
                     "the foreign servers %s keep their addresses. One that leads back to this cluster must use its"
                             + " listener, or it stays on the old cluster"));
