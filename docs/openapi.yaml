@@ -11156,7 +11156,7 @@ components:
         transactions:
           type: "integer"
           format: "int64"
-          description: "Number of commits in the range, acknowledged or not."
+          description: "Number of commits and prepares in the range, acknowledged or not."
       description: "A range of WAL."
     DnsCheck:
       type: "object"
@@ -12690,7 +12690,7 @@ components:
         transactions:
           type: "integer"
           format: "int64"
-          description: "Number of commits in that WAL, acknowledged or not. Absent if unknown."
+          description: "Number of commits and prepares in that WAL, acknowledged or not. Absent if unknown."
         retainedDirectory:
           type: "string"
           description: "Directory on the node that holds the old data while the agent retains it."
@@ -12739,7 +12739,7 @@ components:
         transactions:
           type: "integer"
           format: "int64"
-          description: "Number of commits in the diverged WAL. In a lossless failover, none of them was acknowledged."
+          description: "Number of commits and prepares in the diverged WAL. In a lossless failover, none of them was acknowledged."
         retainedDirectory:
           type: "string"
           description: "Directory on the node that holds the old data while the agent retains it."

@@ -175,7 +175,7 @@ public record FailoverReport(
      *
      * @param node former primary
      * @param bytes WAL missing from the new primary, in bytes. Absent if unknown.
-     * @param transactions number of commits in that WAL, acknowledged or not. Absent if unknown.
+     * @param transactions number of commits and prepares in that WAL, acknowledged or not. Absent if unknown.
      * @param retainedDirectory directory on the node that holds the old data while the agent retains it
      * @param foundAt time of the measurement
      * @param message human-readable summary
@@ -196,7 +196,7 @@ public record FailoverReport(
      * @param node node ID
      * @param rejoinMethod whether the node resumed streaming, was rewound or was cloned
      * @param bytes WAL that the new primary lacks, in bytes. Absent if it could not be read.
-     * @param transactions number of commits in the diverged WAL. In a lossless failover, none of them was acknowledged.
+     * @param transactions number of commits and prepares in the diverged WAL. In a lossless failover, none of them was acknowledged.
      * @param retainedDirectory directory on the node that holds the old data while the agent retains it
      * @param at time at which the node rejoined
      */

@@ -28,7 +28,7 @@ public record DivergedWal(
      *
      * @param from LSN at which the histories diverged
      * @param end end LSN of the last complete record
-     * @param transactions number of commits in the range, acknowledged or not
+     * @param transactions number of commits and prepares in the range, acknowledged or not
      */
     public record Extent(Lsn from, Lsn end, long transactions) {
 

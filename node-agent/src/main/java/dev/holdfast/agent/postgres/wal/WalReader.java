@@ -338,8 +338,11 @@ final class WalReader implements AutoCloseable {
         }
 
         boolean isCommit() {
-            int kind = info & XACT_OPMASK;
-            return resourceManager == RM_XACT_ID && (kind == COMMIT || kind == COMMIT_PREPARED);
+            return isTransaction(COMMIT) || isTransaction(COMMIT_PREPARED);
+        }
+
+        boolean isTransaction(int kind) {
+            return resourceManager == RM_XACT_ID && (info & XACT_OPMASK) == kind;
         }
 
         /** Returns whether this is a segment switch, after which the rest of the segment is empty. */
@@ -351,13 +354,22 @@ final class WalReader implements AutoCloseable {
     private Extent read(long from) throws IOException {
         long end = from;
         long transactions = 0;
+        long prepared = 0;
         Optional<Long> previous = Optional.empty();
         while (true) {
             Optional<WalRecord> record = nextRecord(end, previous);
             if (record.isEmpty()) {
                 return new Extent(new Lsn(from), new Lsn(end), transactions);
             }
-            transactions += record.get().isCommit() ? 1 : 0;
+            // A client relies on a prepare as on a commit. A transaction with both records counts once.
+            if (record.get().isTransaction(PREPARE)) {
+                prepared++;
+                transactions++;
+            } else if (record.get().isTransaction(COMMIT_PREPARED) && prepared > 0) {
+                prepared--;
+            } else if (record.get().isCommit()) {
+                transactions++;
+            }
             previous = Optional.of(record.get().recordStart());
             end = alignUp(record.get().end());
             if (record.get().isSwitch()) {
