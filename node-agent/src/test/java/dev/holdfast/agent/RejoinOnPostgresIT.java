@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -17,6 +19,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -91,6 +94,15 @@ class RejoinOnPostgresIT {
         prepare(b, "on-new-primary");
 
         assertThat(run(a, b.followAction()).detail()).startsWith(inPlace ? "rewound in place" : "rewound to");
+        assertThat(a.report()
+                        .exposure()
+                        .divergedWal()
+                        .getLast()
+                        .extent()
+                        .orElseThrow()
+                        .transactions())
+                .as("one commit of a prepared transaction, one ordinary commit and one prepare")
+                .isEqualTo(3);
         switchOver(b, a);
 
         assertThat(a.sql(PREPARED)).isEqualTo("after-checkpoint before-checkpoint committed-only-here on-new-primary");
@@ -327,6 +339,42 @@ class RejoinOnPostgresIT {
     }
 
     @Test
+    void standbyCatchesUpFromPgBackRestAfterSwitchover() throws Exception {
+        String pgbackrest = OptionalTools.pgbackrest().toString();
+        BackupLocation location = BackupNode.location(Map.of("directory", archive.toString()));
+        List<AgentUnderTest> nodes = new ArrayList<>();
+        for (String name : List.of("db-1", "db-2", "db-3")) {
+            BackupNode node = new BackupNode(name, directory, binDir, pgbackrest);
+            resources.add(node);
+            node.agent.with("holdfast.agent.postgres.parameters.wal_keep_size", "0");
+            if (nodes.isEmpty()) {
+                node.create(location).agent.sql("CREATE TABLE orders (name text)");
+            } else {
+                run(node.agent.start(), nodes.getFirst().followAction());
+                run(node.agent, new CommandAction.Configure(BackupSettings.PARAMETERS));
+                run(node.agent, new CommandAction.Restart("archive"));
+                node.api().configureArchive(location);
+            }
+            nodes.add(node.agent);
+        }
+        AgentUnderTest a = nodes.get(0);
+        AgentUnderTest b = nodes.get(1);
+        AgentUnderTest c = nodes.get(2);
+        run(c, STOP);
+        writeSegments(a, 2);
+        switchOver(a, b);
+        run(a, b.followAction());
+        String last = writeSegments(b, 2).getLast();
+        await().until(() -> a.report().retainedDirectories().isEmpty());
+        removeWal(b, last);
+
+        assertThat(run(c, b.followAction()).detail()).endsWith("after restoring WAL from the archive");
+
+        awaitReplay(c, b);
+        assertThat(c.sql(ROWS)).isEqualTo("4");
+    }
+
+    @Test
     void followFailsAndNamesSegmentThatNoArchiveHas() throws Exception {
         AgentUnderTest a = create(agent("db-1"));
         AgentUnderTest b = join(agent("db-2"), a);
@@ -368,11 +416,14 @@ class RejoinOnPostgresIT {
 
     @Test
     void vacuumRemovesRowsWhileStandbyStaysAway() throws Exception {
-        AgentUnderTest a = create(agent("db-1"));
-        AgentUnderTest b = join(agent("db-2").with("holdfast.agent.postgres.parameters.hot_standby_feedback", "on"), a);
+        AgentUnderTest a = create(synchronizingSlots(agent("db-1")));
+        AgentUnderTest b = join(synchronizingSlots(agent("db-2")), a);
+        a.sql("SELECT pg_create_logical_replication_slot('cdc', 'pgoutput', false, false, true)");
+        String standbySlot = " FROM pg_replication_slots WHERE slot_type = 'physical'";
         await().until(() ->
-                a.sql("SELECT count(xmin) FROM pg_replication_slots").equals("1"));
+                a.sql("SELECT count(xmin) + count(catalog_xmin)" + standbySlot).equals("2"));
         run(b, CRASH);
+        String kept = a.sql("SELECT (catalog_xmin, restart_lsn)" + standbySlot);
         a.sql("INSERT INTO orders SELECT generate_series(1, 5000)");
         a.sql("DELETE FROM orders");
         writeSegments(a, 1);
@@ -383,7 +434,7 @@ class RejoinOnPostgresIT {
             return a.sql("SELECT pg_relation_size('orders')").equals("0");
         });
 
-        a.sql("CHECKPOINT");
+        assertThat(a.sql("SELECT (catalog_xmin, restart_lsn)" + standbySlot)).isEqualTo(kept);
         assertThat(run(b, a.followAction()).detail()).isEqualTo("streaming from " + a.address());
         assertThat(a.report().exposure().drift()).isEmpty();
     }
@@ -397,6 +448,12 @@ class RejoinOnPostgresIT {
                 .with("holdfast.agent.postgres.parameters.wal_keep_size", "0")
                 .with("holdfast.agent.postgres.parameters.wal_recycle", "off")
                 .with("holdfast.agent.postgres.parameters.max_prepared_transactions", "10");
+    }
+
+    /** This turns on {@code hot_standby_feedback}. */
+    private static AgentUnderTest synchronizingSlots(AgentUnderTest agent) {
+        return agent.with("holdfast.agent.postgres.parameters.wal_level", "logical")
+                .with("holdfast.agent.postgres.parameters.sync_replication_slots", "on");
     }
 
     /** The archive rejects files while the file {@code closed} exists. */

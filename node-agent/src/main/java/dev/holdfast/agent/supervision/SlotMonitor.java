@@ -48,10 +48,7 @@ public final class SlotMonitor {
             local.problems().run("release the xmin of unused slots", () -> standbySlots.releaseXmin(observed.get()));
             record.assignment()
                     .flatMap(RoleAssignment::upstream)
-                    .ifPresent(upstream -> local.problems()
-                            .run(
-                                    "retain WAL for the other nodes",
-                                    () -> standbySlots.copyIfDue(observed.get(), upstream.node(), upstream.address())));
+                    .ifPresent(upstream -> standbySlots.copyIfDue(observed.get(), upstream.node(), upstream.address()));
         }
     }
 

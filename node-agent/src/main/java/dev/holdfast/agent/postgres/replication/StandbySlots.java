@@ -39,6 +39,11 @@ public final class StandbySlots {
     /** Applies while no WAL arrives. */
     private static final Duration IDLE_COPY_INTERVAL = Duration.ofMinutes(1);
 
+    /** A standby keeps streaming for a while from a primary that has failed, which is no problem of the standby. */
+    private static final int FAILURES_BEFORE_REPORT = 6;
+
+    private static final String COPY_TASK = "retain WAL for the other nodes";
+
     /** Queries on a standby survive a shorter interruption of streaming. */
     private static final Duration XMIN_RETENTION = Duration.ofSeconds(30);
 
@@ -69,6 +74,7 @@ public final class StandbySlots {
     private final LocalServer local;
     private final Map<String, Long> unusedSince = new HashMap<>();
     private Optional<Copy> lastCopy = Optional.empty();
+    private int failedCopies;
 
     /** The state of this standby when the slots were last copied. */
     private record Copy(long at, Endpoint upstream, Optional<Lsn> replayed, List<String> slots) {}
@@ -78,25 +84,34 @@ public final class StandbySlots {
     }
 
     /**
-     * Copies the slots of the primary from which this standby streams, unless that was done recently.
-     *
-     * @throws PostgresException if a query on either server fails; nothing is dropped unless the primary has responded
+     * Copies the slots of the primary from which this standby streams, unless that was done recently. Repeated failures are
+     * reported as a problem of the node.
      */
-    public void copyIfDue(ServerObservation observed, NodeId primary, Endpoint upstream) throws PostgresException {
+    public void copyIfDue(ServerObservation observed, NodeId primary, Endpoint upstream) {
         long now = local.poller().now();
         if (!observed.isStreamingFrom(upstream)) {
+            failedCopies = 0;
             return;
         }
         if (lastCopy.isPresent() && lastCopy.get().upstream().equals(upstream)) {
             Copy last = lastCopy.get();
             boolean isUnchanged =
                     last.replayed().equals(observed.replayed()) && last.slots().equals(observed.slots());
-            if (now - last.at() < (isUnchanged ? IDLE_COPY_INTERVAL : COPY_INTERVAL).toNanos()) {
+            if (now - last.at() < (isUnchanged && failedCopies == 0 ? IDLE_COPY_INTERVAL : COPY_INTERVAL).toNanos()) {
                 return;
             }
         }
         lastCopy = Optional.of(new Copy(now, upstream, observed.replayed(), observed.slots()));
-        copy(primary, upstream);
+        try {
+            copy(primary, upstream);
+            failedCopies = 0;
+            local.problems().clear(COPY_TASK);
+        } catch (PostgresException e) {
+            log.debug("Cannot copy the slots of {}: {}", upstream, e.getMessage());
+            if (++failedCopies >= FAILURES_BEFORE_REPORT) {
+                local.problems().recordFailure(COPY_TASK, String.valueOf(e.getMessage()));
+            }
+        }
     }
 
     /** Creates, advances and drops this standby's slots, so that they match the primary's. */
