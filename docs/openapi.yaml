@@ -2767,7 +2767,7 @@ paths:
         example: "db"
       - name: "force"
         in: "query"
-        description: "Proceeds even if failover slots are lost. Requires the `admin` scope and a reason."
+        description: "Proceeds despite holds, and even if failover slots are lost. Requires the `admin` scope and a reason."
         required: false
         schema:
           type: "boolean"
@@ -3027,7 +3027,7 @@ paths:
       tags:
       - "Upgrades"
       summary: "Move the listeners to the new cluster"
-      description: "Compares the data, pauses poolers, fences this cluster, catches up and moves its listeners. The upgrade then waits again. If the step `cutover-N` is `SKIPPED`, this cluster is still serving. Requires the `admin` scope."
+      description: "Compares the declarations and the data, pauses poolers, fences this cluster, catches up and moves its listeners. The upgrade then waits again. If the step `cutover-N` is `SKIPPED`, this cluster is still serving. Requires the `admin` scope."
       operationId: "cutOverUpgrade"
       parameters:
       - name: "id"
@@ -3079,7 +3079,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "operation-not-waiting or cluster-not-ready"
+          description: "operation-not-waiting, cluster-not-ready or preflight-failed"
           content:
             application/problem+json:
               schema:
@@ -3223,7 +3223,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "operation-not-waiting or cluster-not-ready"
+          description: "operation-not-waiting, cluster-not-ready or preflight-failed"
           content:
             application/problem+json:
               schema:
@@ -5382,6 +5382,7 @@ paths:
             - "SWITCHOVER_SCHEDULED"
             - "SWITCHOVER_UNSCHEDULED"
             - "REPLICATION_CHANGED"
+            - "HOLDS_CHANGED"
             - "NODE_CLONED"
             - "ENDPOINTS_PUBLISHED"
             - "ENDPOINTS_WITHDRAWN"
@@ -5584,6 +5585,7 @@ paths:
             - "SWITCHOVER_SCHEDULED"
             - "SWITCHOVER_UNSCHEDULED"
             - "REPLICATION_CHANGED"
+            - "HOLDS_CHANGED"
             - "NODE_CLONED"
             - "ENDPOINTS_PUBLISHED"
             - "ENDPOINTS_WITHDRAWN"
@@ -13468,6 +13470,26 @@ components:
           x-max-duration: "24h"
           description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
       description: "A merge patch of `HeartbeatCheck`. `null` resets a field."
+    Hold:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "KEEP_PRIMARY"
+          - "KEEP_RUNNING"
+          - "WRITES_PAUSED"
+          - "WRITES_FENCED"
+          - "SYNCHRONIZE_SLOTS"
+          - "UNKNOWN"
+          description: "What is needed or done."
+        operation:
+          type: "string"
+          description: "ID of the operation, whose end releases the hold."
+        reason:
+          type: "string"
+          description: "Human-readable reason."
+      description: "What a long operation needs from a cluster, or does to it."
     HostSpec:
       type: "object"
       properties:
@@ -14052,6 +14074,7 @@ components:
           - "SWITCHOVER_SCHEDULED"
           - "SWITCHOVER_UNSCHEDULED"
           - "REPLICATION_CHANGED"
+          - "HOLDS_CHANGED"
           - "NODE_CLONED"
           - "ENDPOINTS_PUBLISHED"
           - "ENDPOINTS_WITHDRAWN"
@@ -16096,6 +16119,11 @@ components:
           example: "shop-1"
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster to which an upgrade has moved the listeners. Absent if they lead to this cluster."
+        holds:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Hold"
+          description: "What unfinished operations need from the cluster. Empty if there are none."
       description: "The primary of a cluster."
     PrimaryStatusBlocked:
       type: "object"
@@ -16235,6 +16263,11 @@ components:
           items:
             $ref: "#/components/schemas/PrimaryViewPendingHook"
           description: "Pending hook calls, and hooks that rejected the switchover."
+        holds:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Hold"
+          description: "What unfinished operations need from the cluster. Empty if there are none."
         warnings:
           type: "array"
           items:

@@ -133,6 +133,16 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The unit tier runs a sample of the seeds of the upgrade's simulation. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <holdfast.simulation.seeds>10</holdfast.simulation.seeds>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

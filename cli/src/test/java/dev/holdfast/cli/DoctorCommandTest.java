@@ -41,6 +41,22 @@ class DoctorCommandTest {
     }
 
     @Test
+    void listsHoldsAndFailsWhileWritesArePaused() {
+        cli.on("GET /risks", "{}").on("GET /status", """
+                {'clusters': [{'id': 'db', 'primary': {'holds': [
+                  {'type': 'KEEP_PRIMARY', 'operation': '7', 'reason': 'it has the slots'},
+                  {'type': 'WRITES_PAUSED', 'operation': '7', 'reason': 'the listeners are moving'},
+                  {'type': 'SYNCHRONIZE_SLOTS', 'operation': '7', 'reason': 'no risk'}]}}]}""");
+
+        assertThat(cli.run("doctor").assertExit(ExitCode.FAILED).out())
+                .containsSubsequence(
+                        "CRITICAL  cluster db: writes are paused: the listeners are moving",
+                        "holdfast describe operation 7",
+                        "WARNING   cluster db: switchovers are held: it has the slots")
+                .doesNotContain("no risk");
+    }
+
+    @Test
     void failsIfItCannotCheckAndStillWritesABundle(@TempDir Path directory) throws IOException {
         cli.on("GET /status", "{'clusters': []}").on("GET /risks", 503, "{'title': 'Unavailable'}");
         Path bundle = directory.resolve("bundle.zip");

@@ -60,6 +60,20 @@ class ArchitectureTest {
                     "dev.holdfast.failover.drill.decision");
 
     @ArchTest
+    static final ArchRule upgradeDecisionsHaveNoSideEffects = classes()
+            .that()
+            .resideInAPackage("dev.holdfast.failover.upgrade.decision")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..",
+                    "org.jspecify..",
+                    "dev.holdfast.api.upgrade",
+                    "dev.holdfast.platform.store.operation",
+                    "dev.holdfast.model..",
+                    "dev.holdfast.failover.upgrade.decision");
+
+    @ArchTest
     static final ArchRule promotionDecisionsHaveNoSideEffects = classes()
             .that()
             .resideInAPackage("dev.holdfast.failover.promotion..")

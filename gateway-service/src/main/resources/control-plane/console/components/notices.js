@@ -90,9 +90,22 @@ function dependencyNotices({ id, lostDependency }) {
   ];
 }
 
+const HOLD_EFFECTS = {
+  KEEP_PRIMARY: ["info", "Switchovers are held"],
+  KEEP_RUNNING: ["info", "Switchovers and restarts of the primary are held"],
+  WRITES_PAUSED: ["danger", "Writes are paused"],
+  WRITES_FENCED: ["info", "This cluster rejects writes"],
+};
+
+function holdNotice({ type, operation, reason }) {
+  const [level, effect] = HOLD_EFFECTS[type] ?? [];
+  return effect && notice(level, html`${effect}: ${reason}. See operation ${link("operations", operation)}.`);
+}
+
 /** Returns the notices about a primary, most urgent first. */
-export function primaryNotices({ blocked, paused, scheduled, durabilityRisks, pendingDataLossChecks, servedBy }) {
+export function primaryNotices({ blocked, paused, scheduled, durabilityRisks, pendingDataLossChecks, servedBy, holds }) {
   return [
+    ...(holds ?? []).filter(({ type }) => type !== "WRITES_FENCED" || !servedBy).map(holdNotice),
     servedBy &&
       notice("info", html`Since an upgrade, this cluster rejects writes, and its listeners lead to ${link("clusters", servedBy)}.`),
     blocked && notice("danger", `Failover blocked: ${blocked.reason} (${blocked.code}). ${blocked.remedy}`),

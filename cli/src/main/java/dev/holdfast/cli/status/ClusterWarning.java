@@ -4,6 +4,7 @@ import static dev.holdfast.cli.output.Json.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
@@ -12,8 +13,19 @@ import tools.jackson.databind.JsonNode;
  *
  * @param remedy may be empty
  * @param rule the alert rule that reports the same risk
+ * @param critical whether clients are affected, although no alert rule reports it
  */
-record ClusterWarning(String summary, String remedy, Optional<String> rule) {
+record ClusterWarning(String summary, String remedy, Optional<String> rule, boolean critical) {
+
+    private static final Map<String, String> HOLD_EFFECTS = Map.of(
+            "KEEP_PRIMARY", "switchovers are held",
+            "KEEP_RUNNING", "switchovers and restarts of the primary are held",
+            "WRITES_PAUSED", "writes are paused",
+            "WRITES_FENCED", "it rejects writes");
+
+    private ClusterWarning(String summary, String remedy, Optional<String> rule) {
+        this(summary, remedy, rule, false);
+    }
 
     private ClusterWarning(String summary) {
         this(summary, "", Optional.empty());
@@ -42,6 +54,12 @@ record ClusterWarning(String summary, String remedy, Optional<String> rule) {
             warnings.add(new ClusterWarning("it rejects writes, and its listeners lead to cluster "
                     + text(primary, "servedBy") + " since an upgrade"));
         }
+        for (JsonNode hold : primary.path("holds")) {
+            // The warning about the listeners has said that already.
+            if (!text(hold, "type").equals("WRITES_FENCED") || !primary.hasNonNull("servedBy")) {
+                describeHold(hold).ifPresent(warnings::add);
+            }
+        }
         primary.path("durabilityRisks")
                 .forEach(risk -> warnings.add(new ClusterWarning("durability is at risk: " + risk.asString())));
         if (cluster.path("panic").asBoolean(false)) {
@@ -58,6 +76,16 @@ record ClusterWarning(String summary, String remedy, Optional<String> rule) {
             warnings.add(new ClusterWarning("its dependency " + text(cluster, "lostDependency") + " is down"));
         }
         return warnings;
+    }
+
+    /** Returns empty for a hold that restricts nothing. */
+    private static Optional<ClusterWarning> describeHold(JsonNode hold) {
+        return Optional.ofNullable(HOLD_EFFECTS.get(text(hold, "type")))
+                .map(effect -> new ClusterWarning(
+                        effect + ": " + text(hold, "reason"),
+                        "See `holdfast describe operation " + text(hold, "operation") + "`.",
+                        Optional.empty(),
+                        text(hold, "type").equals("WRITES_PAUSED")));
     }
 
     static String describePause(JsonNode pause) {

@@ -154,7 +154,11 @@ record Finding(Severity severity, String subject, String summary, String next) {
                 ClusterWarning.allOf(cluster).stream()
                         .filter(warning ->
                                 warning.rule().filter(breachedRules::contains).isEmpty())
-                        .map(warning -> new Finding(Severity.WARNING, subject, warning.summary(), warning.remedy())));
+                        .map(warning -> new Finding(
+                                warning.critical() ? Severity.CRITICAL : Severity.WARNING,
+                                subject,
+                                warning.summary(),
+                                warning.remedy())));
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class AvailabilityRecorder implements Reconciler<String> {
         update(cluster, WriteTimeline.class, WriteTimeline::new, timeline -> timeline.add(now, sample));
     }
 
-    /** Records that a PostgreSQL cluster is hibernated. */
+    /** Records that a PostgreSQL cluster is not meant to accept writes, because it is hibernated or fenced. */
     public void suspend(ClusterId cluster) {
         update(cluster, WriteTimeline.class, WriteTimeline::new, ClusterTimeline::suspend);
     }

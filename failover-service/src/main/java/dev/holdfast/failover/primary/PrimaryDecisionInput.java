@@ -208,16 +208,18 @@ public record PrimaryDecisionInput(
                 effectivePause(stored).isPresent(),
                 verification,
                 request,
-                parameters(),
+                // The record may be newer than the one in the snapshot of the cluster.
+                cluster.withPrimary(Optional.of(stored)).effectiveParameters(),
                 failingSince,
                 consistencyChecked,
                 operation,
+                stored.holds(),
                 !cluster.cluster().spec().poolers().isEmpty(),
                 poolerPause);
     }
 
     Map<String, String> parameters() {
-        return cluster.cluster().spec().effectiveParameters();
+        return cluster.effectiveParameters();
     }
 
     Optional<InitdbOptions> initdb() {

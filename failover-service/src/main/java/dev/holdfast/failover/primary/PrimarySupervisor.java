@@ -20,9 +20,11 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.platform.operation.Holds;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
@@ -51,6 +53,8 @@ final class PrimarySupervisor implements AutoCloseable {
     /** The cache normally catches up with this replica's own transactions much sooner. */
     private static final Duration MAX_CACHE_LAG = Duration.ofSeconds(1);
 
+    private static final Duration HOLD_CHECK_INTERVAL = Duration.ofSeconds(10);
+
     private final ClusterId cluster;
     private final ClusterStateStore store;
     private final ClusterDriver driver;
@@ -67,6 +71,7 @@ final class PrimarySupervisor implements AutoCloseable {
 
     private Optional<IdleDecision> lastIdle = Optional.empty();
     private String lastWaitReason = "";
+    private Instant holdsCheckedAt = Instant.EPOCH;
     private boolean sampled;
 
     /** Set from the cluster's creation until it is writable with a standby. The wait for that is no outage. */
@@ -113,12 +118,16 @@ final class PrimarySupervisor implements AutoCloseable {
      * @return whether the cluster is idle: steady, with all servers running and nothing pending
      */
     boolean reconcile(ClusterState cache, ClusterState.ClusterSnapshot snapshot, ReconcileContext context) {
-        return reconcile(newestKnown(cache, snapshot, context.now()), false, snapshot, context);
+        return reconcile(newestKnown(cache, snapshot, context.now()), false, cache, snapshot, context);
     }
 
     /** Starts over with the state in the store if anything must be sent and {@code state} was not just read. */
     private boolean reconcile(
-            StoredState state, boolean justRead, ClusterState.ClusterSnapshot snapshot, ReconcileContext context) {
+            StoredState state,
+            boolean justRead,
+            ClusterState cache,
+            ClusterState.ClusterSnapshot snapshot,
+            ReconcileContext context) {
         Optional<PrimaryRecord> record = state.primary().map(ClusterPrimary::record);
         state.primary().ifPresent(metrics::update);
         driver.track(snapshot, record);
@@ -142,7 +151,7 @@ final class PrimarySupervisor implements AutoCloseable {
                 .map(stored -> !stored.hooks().runs().isEmpty())
                 .orElseGet(() -> input.decideBootstrap().command().isPresent());
         if (hasCalls && !justRead) {
-            return reconcile(readState(), true, snapshot, context);
+            return reconcile(readState(), true, cache, snapshot, context);
         }
         if (state.primary().isEmpty()) {
             isBeingCreated = true;
@@ -150,7 +159,7 @@ final class PrimarySupervisor implements AutoCloseable {
             return false;
         }
         ClusterPrimary stored = state.primary().get();
-        sampleAvailability(stored, input);
+        sampleAvailability(stored, input, cache);
         hooks.reconcile(stored, input.policy(), context);
         consistency.reconcile(stored, input, context);
         if (isAtRest(stored, input)
@@ -170,18 +179,37 @@ final class PrimarySupervisor implements AutoCloseable {
             execute(commands, stored, settings, context);
         } else if (!commands.stream().allMatch(NodeCommand.Lease.class::isInstance) || !send(commands, context)) {
             // A renewal is dropped if the cache lags behind another writer. The lease must not wait for the cache.
-            return reconcile(readState(), true, snapshot, context);
+            return reconcile(readState(), true, cache, snapshot, context);
         }
         updateStatus(stored, input, context);
         boolean idle = !decision.hasChanges() && commands.isEmpty() && !hasCalls && isAtRest(stored, input);
         if (idle) {
+            releaseOrphanedHolds(stored, context);
             lastIdle = Optional.of(new IdleDecision(stored, input));
         }
         return idle;
     }
 
-    private void sampleAvailability(ClusterPrimary stored, PrimaryDecisionInput input) {
-        if (input.cluster().hibernates()) {
+    /** An earlier version does not release the holds of an operation that it ends. */
+    private void releaseOrphanedHolds(ClusterPrimary stored, ReconcileContext context) {
+        if (stored.holds().isEmpty()
+                || Duration.between(holdsCheckedAt, context.now()).abs().compareTo(HOLD_CHECK_INTERVAL) < 0) {
+            return;
+        }
+        holdsCheckedAt = context.now();
+        if (store.read(view -> Holds.hasOrphans(view, cluster))) {
+            context.changeStore(change -> Holds.releaseOrphans(change, cluster, PrimaryJournal.SERVICE_ACTOR));
+        }
+    }
+
+    private void sampleAvailability(ClusterPrimary stored, PrimaryDecisionInput input, ClusterState cache) {
+        Optional<Writability> ofListeners = Writability.ofListeners(
+                input.now(), stored, id -> Optional.ofNullable(cache.clusters().get(id)));
+        if (ofListeners.isPresent()) {
+            sampled = true;
+            metrics.availability().sample(cluster, input.now(), ofListeners.get());
+        } else if (input.cluster().hibernates()
+                || Hold.find(stored.holds(), Hold.Type.WRITES_FENCED).isPresent()) {
             metrics.availability().suspend(cluster);
         } else if (input.cluster().cluster().spec().hasAgents()) {
             Writability sample = Writability.of(input.toSnapshot(stored), input.cluster());

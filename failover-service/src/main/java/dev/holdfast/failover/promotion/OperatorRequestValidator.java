@@ -14,6 +14,7 @@ import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
 import dev.holdfast.failover.promotion.safety.SlotTracker;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.Rejection;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,10 @@ final class OperatorRequestValidator {
             return conditions.inProgressRejection();
         }
         Optional<Rejection> conflict = conflictingOperationRejection(conditions, request)
-                .or(() -> endedOperationRejection(conditions, request));
+                .or(() -> endedOperationRejection(conditions, request))
+                .or(() -> request.force() || request.primaryStopping()
+                        ? Optional.empty()
+                        : Hold.againstSwitchover(conditions.snapshot().holds()).map(Hold::toRejection));
         if (conflict.isPresent()) {
             return conflict;
         }
@@ -113,7 +117,8 @@ final class OperatorRequestValidator {
             return rejection(Rejection.Code.NO_CANDIDATE, "no eligible synchronous standby is following the primary");
         }
         List<NodeId> candidates = request.target().map(List::of).orElse(following);
-        SlotTracker slots = new SlotTracker(conditions);
+        SlotTracker slots =
+                request.primaryStopping() ? SlotTracker.ofConsumers(conditions) : new SlotTracker(conditions);
         return targetRejection(conditions, request.target())
                 .or(() -> request.force() ? Optional.empty() : slots.switchoverRejection(candidates))
                 .or(() -> backlogRejection(conditions, slots.keepingMostSlots(candidates)));

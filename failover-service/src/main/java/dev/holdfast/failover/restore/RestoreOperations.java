@@ -115,7 +115,7 @@ public final class RestoreOperations {
     }
 
     /** A restore that may not cut over yet excludes only other restores, so switchovers and maintenance continue. */
-    static List<String> locks(ClusterId cluster, boolean mayCutOver) {
+    public static List<String> locks(ClusterId cluster, boolean mayCutOver) {
         List<String> locks = new ArrayList<>(mayCutOver ? OperationDefinition.nodeLocks(cluster) : List.of());
         locks.add("restores/" + cluster);
         return locks;

@@ -6,13 +6,10 @@ import dev.holdfast.api.upgrade.ServerInventory.Database;
 import dev.holdfast.api.upgrade.ServerInventory.Extension;
 import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.objects.DatabaseSpec;
-import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,6 +53,7 @@ final class Preflight {
         preflight.checkParameters();
         preflight.checkScheduler();
         preflight.checkBuiltIns();
+        preflight.obstacles.addAll(DeclarationComparison.obstacles(source, target, false));
         preflight.checkDiskSpace();
         preflight.checkDeclarations();
         return new Result(List.copyOf(preflight.obstacles), List.copyOf(preflight.warnings));
@@ -110,11 +108,6 @@ final class Preflight {
                 "replication-limits",
                 "Cluster %s needs %d logical replication workers (got %d). Raise max_logical_replication_workers and max_worker_processes."
                         .formatted(side.id(), databases + copyWorkers, capacity.workers()));
-        rejectIf(
-                side.nodes() > 1 && side.spec().failover().durability() != FailoverPolicy.Durability.QUORUM,
-                "durability",
-                "A failover of cluster %s could lose the fence. Set failover.durability to QUORUM until the upgrade has ended."
-                        .formatted(side.id()));
     }
 
     private void checkDatabases() {
@@ -248,36 +241,14 @@ final class Preflight {
                         .formatted(target.id()));
     }
 
-    /** The upgrade copies the source's roles, and a different declaration would change them back. */
     private void checkRoles() {
         Set<String> extra = new TreeSet<>(target.server().roles());
-        extra.addAll(target.spec().roles().keySet());
         extra.removeAll(source.server().roles());
         rejectIf(
                 !extra.isEmpty(),
                 "roles",
                 "The roles %s of cluster %s do not exist on the source. Remove them until the upgrade has ended."
                         .formatted(extra, target.id()));
-        target.spec()
-                .roles()
-                .forEach((name, role) -> rejectIf(
-                        !extra.contains(name)
-                                && !role.equals(source.spec().roles().get(name)),
-                        "roles",
-                        "Cluster %s must declare roles.%s exactly as cluster %s does, with the same password, or not at all."
-                                .formatted(target.id(), name, source.id())));
-        target.spec()
-                .databases()
-                .forEach((name, database) -> rejectIf(
-                        database.owner().isPresent()
-                                && !database.owner()
-                                        .equals(Optional.ofNullable(source.spec()
-                                                        .databases()
-                                                        .get(name))
-                                                .flatMap(DatabaseSpec::owner)),
-                        "roles",
-                        "Cluster %s must declare databases.%s.owner as cluster %s does, or not at all."
-                                .formatted(target.id(), name, source.id())));
     }
 
     private void checkParameters() {
@@ -286,12 +257,15 @@ final class Preflight {
         List<String> removed = new ArrayList<>();
         new TreeMap<>(source.server().parameters()).forEach((name, parameter) -> {
             ServerInventory.Parameter other = target.server().parameters().get(name);
+            if (DeclarationComparison.isSetByUpgrade(name)) {
+                return;
+            }
             if (other != null && (other.declared() || other.value().equals(parameter.value()))) {
                 return;
             }
             if (!name.contains(".") && !target.server().knownParameters().contains(name)) {
                 removed.add(name);
-            } else {
+            } else if (!parameter.declared() || !DeclarationComparison.mustBeEqual(name)) {
                 (parameter.declared() ? missing : different).add(name);
             }
         });
@@ -328,21 +302,10 @@ final class Preflight {
     }
 
     private void checkDeclarations() {
-        rejectIf(
-                source.spec().listeners().readWrite().isEmpty(),
-                "listeners",
-                "Cluster %s has no read-write listener to move. Declare listeners.readWrite, and connect the applications to it."
-                        .formatted(source.id()));
-        rejectIf(
-                source.spec().backup().isPresent() && target.spec().backup().isEmpty(),
-                "backups",
-                "Cluster %s has backups, and cluster %s has none. Declare its backup."
-                        .formatted(source.id(), target.id()));
         warnIf(
                 target.spec().listeners().ports().isEmpty(),
                 "Cluster %s has no listener on which to preview the copy.".formatted(target.id()));
         warnIf(target.nodes() < source.nodes(), "Cluster %s has fewer nodes than the source.".formatted(target.id()));
-        warnIf(!target.spec().hba().equals(source.spec().hba()), "The two clusters declare different hba records.");
         warnIf(
                 source.spec().publish().isPresent(),
                 "The cutover moves only the listeners, and not the endpoints that cluster %s publishes."

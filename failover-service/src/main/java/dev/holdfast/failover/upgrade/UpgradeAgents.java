@@ -5,12 +5,15 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.upgrade.InventoryRequest;
 import dev.holdfast.api.upgrade.ServerInventory;
 import dev.holdfast.api.upgrade.UpgradeAgentApi;
+import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.api.upgrade.UpgradeTask;
 import dev.holdfast.api.upgrade.UpgradeTaskRequest;
-import dev.holdfast.api.upgrade.UpgradeTaskStatus;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.failover.upgrade.decision.TaskOutcome;
+import dev.holdfast.failover.upgrade.decision.Upgrade;
+import dev.holdfast.failover.upgrade.decision.UpgradeSnapshot;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.objects.RoleSpec;
@@ -22,12 +25,13 @@ import dev.holdfast.platform.secret.SecretFileException;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.platform.store.operation.OperationId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.web.client.RestClientException;
 
 /** Calls the agents of the two primaries of an upgrade. Every method blocks. Thread-safe. */
@@ -54,15 +58,40 @@ final class UpgradeAgents {
     }
 
     /**
-     * Inspects both primaries, and changes nothing.
+     * Inspects the primaries of the source and the target for the preflight check, and changes nothing.
      *
      * @throws ProblemException with {@code cluster-not-ready} if either cannot be inspected
      */
-    Preflight.Result preflight(ClusterId source, ClusterId target) {
+    List<Preflight.Side> inspectForPreflight(ClusterId source, ClusterId target) {
         Preflight.Side from = inspect(source, Optional.empty());
         Preflight.Side to = inspect(target, Optional.empty());
         Set<String> probed = Preflight.extensionsToProbe(from.server(), to.server());
-        return Preflight.check(from, probed.isEmpty() ? to : inspect(target, Optional.of(probed)));
+        return List.of(from, probed.isEmpty() ? to : inspect(target, Optional.of(probed)));
+    }
+
+    /** Inspects both primaries, and fails if their declarations or parameters would make a cutover change the database. */
+    TaskOutcome compareDeclarations(Upgrade upgrade) {
+        List<UpgradeObstacle> obstacles;
+        try {
+            obstacles = findDifferences(upgrade);
+        } catch (ProblemException e) {
+            return new TaskOutcome(TaskOutcome.State.UNREACHABLE, e.detail());
+        }
+        return new TaskOutcome(
+                obstacles.isEmpty() ? TaskOutcome.State.SUCCEEDED : TaskOutcome.State.FAILED,
+                obstacles.stream().map(UpgradeObstacle::message).collect(Collectors.joining(" ")));
+    }
+
+    /**
+     * Returns the differences for which {@link #compareDeclarations} fails.
+     *
+     * @throws ProblemException with {@code cluster-not-ready} if a primary cannot be inspected
+     */
+    List<UpgradeObstacle> findDifferences(Upgrade upgrade) {
+        return DeclarationComparison.obstacles(
+                inspect(upgrade.source(), Optional.empty()),
+                inspect(upgrade.target(), Optional.empty()),
+                upgrade.hasCutOver());
     }
 
     private Preflight.Side inspect(ClusterId id, Optional<Set<String>> probedExtensions) {
@@ -90,39 +119,40 @@ final class UpgradeAgents {
 
     /** Addresses the task to the current primary of the cluster; empty if it has none. */
     static Optional<Call> call(
-            StateView view, OperationId id, Upgrade upgrade, ClusterId cluster, UpgradeTask task, String step) {
+            StateView view, UpgradeSnapshot snapshot, ClusterId cluster, UpgradeTask task, String step) {
+        Upgrade upgrade = snapshot.upgrade();
         ClusterId other = cluster.equals(upgrade.source()) ? upgrade.target() : upgrade.source();
-        return primaryOf(view, cluster)
+        return primaryOf(snapshot, cluster)
                 .map(node -> new Call(
                         node,
                         new UpgradeTaskRequest(
                                 cluster,
                                 node.id(),
-                                id.value(),
+                                snapshot.operation().id().value(),
                                 step,
                                 task,
                                 upgrade.attempt(),
                                 upgrade.stream(),
-                                primaryOf(view, other).map(Node::address),
+                                primaryOf(snapshot, other).map(Node::address),
                                 view.resource(UpgradePassword.TYPE, upgrade.source())
                                         .map(UpgradePassword::password))));
     }
 
-    private static Optional<Node> primaryOf(StateView view, ClusterId cluster) {
-        return view.clusterSnapshot(cluster).flatMap(BackupOperations::primaryNode);
+    private static Optional<Node> primaryOf(UpgradeSnapshot snapshot, ClusterId cluster) {
+        return snapshot.cluster(cluster).flatMap(BackupOperations::primaryNode);
     }
 
-    /** Starts or polls the task. A missing primary and a failed call count as failures of the task. */
-    UpgradeTaskStatus run(ClusterId cluster, Optional<Call> call) {
+    /** Starts or polls the task. It is unreachable if the cluster has no primary, or the call fails. */
+    TaskOutcome run(ClusterId cluster, Optional<Call> call) {
         if (call.isEmpty()) {
-            return new UpgradeTaskStatus(UpgradeTaskStatus.State.FAILED, "Cluster " + cluster + " has no primary.");
+            return new TaskOutcome(TaskOutcome.State.UNREACHABLE, "Cluster " + cluster + " has no primary.");
         }
         Node node = call.get().node();
         try {
-            return agents.apply(node.failover().agent().orElseThrow())
-                    .run(call.get().request());
+            return TaskOutcome.of(agents.apply(node.failover().agent().orElseThrow())
+                    .run(call.get().request()));
         } catch (RestClientException e) {
-            return new UpgradeTaskStatus(UpgradeTaskStatus.State.FAILED, JobClient.describeFailure(node, e) + ".");
+            return new TaskOutcome(TaskOutcome.State.UNREACHABLE, JobClient.describeFailure(node, e) + ".");
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.failover.upgrade;
 
 import dev.holdfast.api.upgrade.UpgradeAgentApi;
+import dev.holdfast.failover.upgrade.decision.Upgrade;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.client.Credentials;

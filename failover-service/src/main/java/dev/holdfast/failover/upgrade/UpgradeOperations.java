@@ -4,6 +4,9 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.failover.upgrade.decision.Upgrade;
+import dev.holdfast.failover.upgrade.decision.UpgradeSnapshot;
+import dev.holdfast.failover.upgrade.decision.UpgradeSteps;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -16,7 +19,6 @@ import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.OperationSubject;
-import dev.holdfast.platform.store.operation.StepState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,21 +29,6 @@ import java.util.stream.Stream;
 /** Defines upgrades, and adds the steps that an operator requests. Rejections are thrown as {@link ProblemException}. */
 final class UpgradeOperations {
 
-    static final String PREPARE = "prepare-source";
-    static final String COPY_SCHEMA = "copy-schema";
-    static final String COPY_DATA = "copy-data";
-    static final String ANALYZE = "analyze";
-    static final String AWAIT_STANDBYS = "await-standbys";
-    static final String BACK_UP = "back-up";
-    static final String COMPARE = "compare";
-    static final String AWAIT_APPROVAL = "await-approval";
-    static final String CATCH_UP = "catch-up";
-    static final String CUTOVER = "cutover";
-    static final String ROLLBACK = "rollback";
-    static final String FOLLOW = "follow";
-    static final String CLEAN_UP_SERVING = "clean-up-serving";
-    static final String CLEAN_UP_SUBSCRIBER = "clean-up-subscriber";
-
     /** The parameter of a cutover or rollback step, as an ISO 8601 duration. */
     static final String TIME_LIMIT = "timeLimit";
 
@@ -49,8 +36,13 @@ final class UpgradeOperations {
 
     private UpgradeOperations() {}
 
-    /** Defines an upgrade that has passed the preflight check. It excludes restores, but no failover or maintenance. */
-    static OperationDefinition define(StateView view, ClusterId source, ClusterId target) {
+    /**
+     * Defines an upgrade that has passed the preflight check. Its locks exclude restores. Maintenance reads its holds.
+     *
+     * @param failoverSlotClusters those of the two clusters that can synchronize slots to standbys
+     */
+    static OperationDefinition define(
+            StateView view, ClusterId source, ClusterId target, List<ClusterId> failoverSlotClusters) {
         ClusterSnapshot blue = FailoverCommands.requirePostgresCluster(view, source);
         ClusterSnapshot green = FailoverCommands.requirePostgresCluster(view, target);
         if (source.equals(target)) {
@@ -61,6 +53,9 @@ final class UpgradeOperations {
                 .flatMap(cluster -> Stream.of("upgrades/" + cluster, "restores/" + cluster))
                 .toList();
         Operations.requireUnlocked(view, locks);
+        // The holds would make a running restart wait until it fails.
+        Operations.requireUnlocked(view, OperationDefinition.nodeLocks(source));
+        Operations.requireUnlocked(view, OperationDefinition.nodeLocks(target));
         for (ClusterPrimary primary : view.primaries()) {
             primary.redirect()
                     .filter(redirect ->
@@ -77,14 +72,21 @@ final class UpgradeOperations {
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_READY, "Cluster " + source + " has no primary."));
         List<OperationStep> steps = new ArrayList<>();
-        Stream.of(PREPARE, COPY_SCHEMA, COPY_DATA, ANALYZE, AWAIT_STANDBYS, BACK_UP, COMPARE)
+        Stream.of(
+                        UpgradeSteps.PREPARE,
+                        UpgradeSteps.COPY_SCHEMA,
+                        UpgradeSteps.COPY_DATA,
+                        UpgradeSteps.ANALYZE,
+                        UpgradeSteps.AWAIT_STANDBYS,
+                        UpgradeSteps.BACK_UP,
+                        UpgradeSteps.COMPARE)
                 .forEach(kind -> append(steps, kind, kind, Map.of()));
-        appendApprovalAndEnd(steps, AWAIT_APPROVAL, source);
+        appendApprovalAndEnd(steps, UpgradeSteps.AWAIT_APPROVAL, source);
         return new OperationDefinition(
                 Upgrade.TYPE,
                 OperationSubject.of(source, Optional.empty()),
                 locks,
-                BackupOperations.toParameters(Upgrade.starting(source, target, publisher.id())),
+                BackupOperations.toParameters(Upgrade.starting(source, target, publisher.id(), failoverSlotClusters)),
                 steps);
     }
 
@@ -104,13 +106,15 @@ final class UpgradeOperations {
     /**
      * Lets a waiting upgrade move the listeners, and then wait again.
      *
-     * @param kind {@link #CUTOVER} or {@link #ROLLBACK}
+     * @param kind {@link UpgradeSteps#CUTOVER} or {@link UpgradeSteps#ROLLBACK}
      */
     static Operation moveListeners(
             StateChange change, Operation operation, String kind, CutoverRequest request, String operator) {
-        Upgrade upgrade = requireWaiting(operation, kind.equals(ROLLBACK), "Cluster %s is serving already.");
+        Upgrade upgrade =
+                requireWaiting(operation, kind.equals(UpgradeSteps.ROLLBACK), "Cluster %s is serving already.");
         requireReady(FailoverCommands.requirePostgresCluster(change, upgrade.subscriber()));
-        if (request.skipComparison() && !upgrade.isCompared(change)) {
+        if (request.skipComparison()
+                && !UpgradeStore.snapshot(change, operation).isCompared()) {
             throw ProblemException.ofField(
                     ProblemCode.VALIDATION_FAILED,
                     "skipComparison",
@@ -120,25 +124,23 @@ final class UpgradeOperations {
                 new ArrayList<>(operation.steps().subList(0, operation.steps().size() - CLEAN_UP_STEPS));
         String suffix = "-"
                 + steps.stream()
-                        .filter(step -> step.kind().equals(AWAIT_APPROVAL))
+                        .filter(step -> step.kind().equals(UpgradeSteps.AWAIT_APPROVAL))
                         .count();
         if (!request.skipComparison()) {
-            append(steps, COMPARE + suffix, COMPARE, Map.of());
+            append(steps, UpgradeSteps.COMPARE + suffix, UpgradeSteps.COMPARE, Map.of());
         }
-        append(steps, CATCH_UP + suffix, CATCH_UP, Map.of());
+        append(steps, UpgradeSteps.CATCH_UP + suffix, UpgradeSteps.CATCH_UP, Map.of());
         append(
                 steps,
                 kind + suffix,
                 kind,
                 Map.of(TIME_LIMIT, request.timeLimit().toString()));
-        append(steps, FOLLOW + suffix, FOLLOW, Map.of());
-        appendApprovalAndEnd(steps, AWAIT_APPROVAL + suffix, upgrade.source());
-        return Operations.approve(change, operation.with(operation.state(), steps), Optional.empty(), operator);
-    }
-
-    static boolean isRunning(Operation operation, String step) {
-        return operation.steps().stream()
-                .anyMatch(found -> found.id().equals(step) && found.state() == StepState.RUNNING);
+        append(steps, UpgradeSteps.FOLLOW + suffix, UpgradeSteps.FOLLOW, Map.of());
+        appendApprovalAndEnd(steps, UpgradeSteps.AWAIT_APPROVAL + suffix, upgrade.source());
+        Operation approved =
+                Operations.approve(change, operation.with(operation.state(), steps), Optional.empty(), operator);
+        UpgradeStore.publishHolds(change, UpgradeStore.snapshot(change, approved));
+        return approved;
     }
 
     /** Lets an upgrade end whose target is serving. */
@@ -154,15 +156,15 @@ final class UpgradeOperations {
                     "The upgrade is " + operation.state() + ". Wait until it awaits approval at /api/v1/operations/"
                             + operation.id() + ".");
         }
-        Upgrade upgrade = Upgrade.of(operation);
-        if (upgrade.isCutOver() != cutOver) {
+        Upgrade upgrade = UpgradeStore.upgradeOf(operation);
+        if (upgrade.hasCutOver() != cutOver) {
             throw new ProblemException(ProblemCode.OPERATION_NOT_WAITING, otherwise.formatted(upgrade.serving()));
         }
         return upgrade;
     }
 
     private static void requireReady(ClusterSnapshot cluster) {
-        Upgrade.unreadyReason(cluster).ifPresent(reason -> {
+        UpgradeSnapshot.unreadyReason(cluster).ifPresent(reason -> {
             throw new ProblemException(
                     ProblemCode.CLUSTER_NOT_READY, reason + " Repair or drain its nodes, and try again.");
         });
@@ -172,12 +174,12 @@ final class UpgradeOperations {
         append(
                 steps,
                 id,
-                AWAIT_APPROVAL,
+                UpgradeSteps.AWAIT_APPROVAL,
                 Map.of(
                         Operations.APPROVAL_PATH,
                         "/api/v1/clusters/" + source + "/upgrades/cutover, rollback or finish"));
-        append(steps, CLEAN_UP_SERVING, CLEAN_UP_SERVING, Map.of());
-        append(steps, CLEAN_UP_SUBSCRIBER, CLEAN_UP_SUBSCRIBER, Map.of());
+        append(steps, UpgradeSteps.CLEAN_UP_SERVING, UpgradeSteps.CLEAN_UP_SERVING, Map.of());
+        append(steps, UpgradeSteps.CLEAN_UP_SUBSCRIBER, UpgradeSteps.CLEAN_UP_SUBSCRIBER, Map.of());
     }
 
     private static void append(List<OperationStep> steps, String id, String kind, Map<String, Object> parameters) {

@@ -2,6 +2,8 @@ package dev.holdfast.failover.upgrade;
 
 import dev.holdfast.api.upgrade.UpgradeTask;
 import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.upgrade.decision.Upgrade;
+import dev.holdfast.failover.upgrade.decision.UpgradeSteps;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.operation.OperationRules;
@@ -29,24 +31,24 @@ final class UpgradeRules implements OperationRules<StepCall> {
 
     private static final int BACKUP_ATTEMPTS = 3;
 
-    private final UpgradeHandler handler;
+    private final UpgradeCalls steps;
     private final StateView view;
     private final StepGraph graph;
     private final StepCalls calls;
     private final Upgrade upgrade;
 
-    UpgradeRules(UpgradeHandler handler, StateView view, StepGraph graph, StepCalls calls) {
-        this.handler = handler;
+    UpgradeRules(UpgradeCalls steps, StateView view, StepGraph graph, StepCalls calls) {
+        this.steps = steps;
         this.view = view;
         this.graph = graph;
         this.calls = calls;
-        this.upgrade = Upgrade.of(graph.operation());
+        this.upgrade = UpgradeStore.upgradeOf(graph.operation());
     }
 
     @Override
     public StepHandler<StepCall> handler(OperationStep step) {
         PolledStep polled = polled(step);
-        return polled.withProgress(handler.detailOf(step)
+        return polled.withProgress(steps.detailOf(step)
                 .map(detail -> polled.requiresApproval() ? polled.runningDetail() + " " + detail : detail));
     }
 
@@ -54,20 +56,17 @@ final class UpgradeRules implements OperationRules<StepCall> {
         ClusterId serving = upgrade.serving();
         ClusterId subscriber = upgrade.subscriber();
         return switch (step.kind()) {
-            case UpgradeOperations.PREPARE ->
-                step(step, "Freezing the schema, and publishing the tables.", () -> handler.prepare(step));
-            case UpgradeOperations.COPY_SCHEMA ->
-                step(step, "Copying roles and schemas.", () -> handler.replicate(step, UpgradeTask.COPY_SCHEMA));
-            case UpgradeOperations.COPY_DATA ->
-                step(step, "Copying the tables.", () -> handler.replicate(step, UpgradeTask.COPY_DATA));
-            case UpgradeOperations.ANALYZE ->
-                step(step, "Collecting statistics.", () -> handler.replicate(step, UpgradeTask.ANALYZE));
-            case UpgradeOperations.AWAIT_STANDBYS ->
-                step(
-                        step,
-                        "Waiting for the standbys of cluster " + subscriber + ".",
-                        () -> handler.awaitStandbys(step));
-            case UpgradeOperations.BACK_UP ->
+            case UpgradeSteps.PREPARE ->
+                step(step, "Freezing the schema, and publishing the tables.", () -> steps.prepare(step));
+            case UpgradeSteps.COPY_SCHEMA ->
+                step(step, "Copying roles and schemas.", () -> steps.replicate(step, UpgradeTask.COPY_SCHEMA));
+            case UpgradeSteps.COPY_DATA ->
+                step(step, "Copying the tables.", () -> steps.replicate(step, UpgradeTask.COPY_DATA));
+            case UpgradeSteps.ANALYZE ->
+                step(step, "Collecting statistics.", () -> steps.replicate(step, UpgradeTask.ANALYZE));
+            case UpgradeSteps.AWAIT_STANDBYS ->
+                step(step, "Waiting for the standbys of cluster " + subscriber + ".", () -> steps.awaitStandbys(step));
+            case UpgradeSteps.BACK_UP ->
                 step(step, "Taking a backup of cluster " + subscriber + ".", Optional::empty)
                         .withChild(Optional.of(() ->
                                 BackupOperations.backUp(view, upgrade.target(), BackupType.FULL, Optional.empty())))
@@ -76,33 +75,33 @@ final class UpgradeRules implements OperationRules<StepCall> {
                                 .filter(_ -> view.cluster(subscriber)
                                         .flatMap(BackupOperations::location)
                                         .isEmpty()));
-            case UpgradeOperations.COMPARE -> step(step, "Comparing the data.", () -> handler.compare(step));
-            case UpgradeOperations.AWAIT_APPROVAL ->
-                step(step, invitation(), () -> handler.monitor(step)).withRequiresApproval(true);
-            case UpgradeOperations.CATCH_UP ->
-                afterSuccess(step(step, "Catching up before the pause.", () -> handler.catchUp(step)))
+            case UpgradeSteps.COMPARE -> step(step, "Comparing the data.", () -> steps.compare(step));
+            case UpgradeSteps.AWAIT_APPROVAL ->
+                step(step, invitation(), () -> steps.monitor(step)).withRequiresApproval(true);
+            case UpgradeSteps.CATCH_UP ->
+                afterSuccess(step(step, "Catching up before the pause.", () -> steps.catchUp(step)))
                         .withTimeout(CATCH_UP_TIMEOUT)
                         .withTimeoutResult(
                                 PolledStep.skipped("Cluster " + subscriber + " did not catch up within an hour."));
-            case UpgradeOperations.CUTOVER, UpgradeOperations.ROLLBACK ->
+            case UpgradeSteps.CUTOVER, UpgradeSteps.ROLLBACK ->
                 afterSuccess(step(
                                 step,
                                 "Moving the listeners to cluster " + subscriber + ".",
-                                () -> handler.moveListeners(step)))
+                                () -> steps.moveListeners(step)))
                         .withNeeded(step.attempts() > 0);
-            case UpgradeOperations.FOLLOW ->
+            case UpgradeSteps.FOLLOW ->
                 step(
                                 step,
                                 "Letting cluster " + subscriber + " follow cluster " + serving + ".",
-                                () -> handler.follow(step))
+                                () -> steps.follow(step))
                         .withSkipReason(Optional.of("Nothing has changed.")
                                 .filter(_ -> upgrade.attemptOf(step.dependsOn().getFirst())
                                         .isEmpty()));
-            case UpgradeOperations.CLEAN_UP_SERVING -> cleanUp(step, serving, UpgradeTask.CLEAN_UP);
+            case UpgradeSteps.CLEAN_UP_SERVING -> cleanUp(step, serving, UpgradeTask.CLEAN_UP);
             // The target of a finished upgrade does not need the source, which may have been shut down.
-            case UpgradeOperations.CLEAN_UP_SUBSCRIBER ->
-                cleanUp(step, subscriber, upgrade.isCutOver() ? UpgradeTask.RETIRE : UpgradeTask.DISCARD)
-                        .withOptional(upgrade.isCutOver());
+            case UpgradeSteps.CLEAN_UP_SUBSCRIBER ->
+                cleanUp(step, subscriber, upgrade.hasCutOver() ? UpgradeTask.RETIRE : UpgradeTask.DISCARD)
+                        .withOptional(upgrade.hasCutOver());
             default -> throw new IllegalArgumentException("Unknown step " + step.kind());
         };
     }
@@ -127,12 +126,12 @@ final class UpgradeRules implements OperationRules<StepCall> {
                         calls,
                         "Cleaning up cluster " + cluster + ".",
                         TIMEOUT,
-                        () -> handler.cleanUp(step, cluster, task))
+                        () -> steps.cleanUp(step, cluster, task))
                 .withNeeded(true);
     }
 
     private String invitation() {
-        return upgrade.isCutOver()
+        return upgrade.hasCutOver()
                 ? "Cluster " + upgrade.target() + " is serving. Finish the upgrade, or roll back."
                 : "Cluster " + upgrade.source() + " is serving. Cut over, or cancel the upgrade.";
     }
@@ -152,14 +151,14 @@ final class UpgradeRules implements OperationRules<StepCall> {
             return "Cluster %s was deleted while it was serving. Cluster %s has what it had received; see \"Failures\" in the upgrade guide."
                     .formatted(upgrade.serving(), upgrade.subscriber());
         }
-        String state = upgrade.isCutOver()
+        String state = upgrade.hasCutOver()
                 ? "Cluster %s is serving. Cluster %s keeps its data, and rejects writes."
                         .formatted(upgrade.target(), upgrade.source())
                 : "Cluster %s is serving, and has all data. Cluster %s keeps an outdated copy, which is closed to applications."
                         .formatted(upgrade.source(), upgrade.target());
         return state
-                + leftover(UpgradeOperations.CLEAN_UP_SERVING, upgrade.serving())
-                + leftover(UpgradeOperations.CLEAN_UP_SUBSCRIBER, upgrade.subscriber());
+                + leftover(UpgradeSteps.CLEAN_UP_SERVING, upgrade.serving())
+                + leftover(UpgradeSteps.CLEAN_UP_SUBSCRIBER, upgrade.subscriber());
     }
 
     private String leftover(String step, ClusterId cluster) {

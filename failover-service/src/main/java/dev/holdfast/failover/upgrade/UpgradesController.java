@@ -6,8 +6,12 @@ import dev.holdfast.api.Page;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.failover.upgrade.decision.Upgrade;
+import dev.holdfast.failover.upgrade.decision.UpgradeSteps;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.operation.api.OperationStarter;
 import dev.holdfast.platform.operation.api.OperationView;
@@ -91,31 +95,39 @@ class UpgradesController {
     ResponseEntity<?> start(@PathVariable ClusterId id, @Valid @RequestBody UpgradeRequest body, WriteRequest write) {
         ClusterId target = body.toCluster();
         ClusterAccess.current().require(store, target);
-        Supplier<List<String>> warnings = OperationStarter.checkInAdvance(() -> preflight(id, target));
+        Supplier<Checked> checked = OperationStarter.checkInAdvance(() -> preflight(id, target));
         return operations.start(
                 write,
                 body,
-                view -> {
-                    var _ = warnings.get();
-                    return UpgradeOperations.define(view, id, target);
-                },
+                view -> UpgradeOperations.define(view, id, target, checked.get().failoverSlotClusters()),
                 "/api/v1/operations/",
-                operation -> new UpgradeView(operation, warnings.get()));
+                operation -> new UpgradeView(operation, checked.get().warnings()));
     }
 
-    private List<String> preflight(ClusterId source, ClusterId target) {
-        store.read(view -> UpgradeOperations.define(view, source, target));
-        Preflight.Result result = agents.preflight(source, target);
-        if (!result.obstacles().isEmpty()) {
+    private record Checked(List<String> warnings, List<ClusterId> failoverSlotClusters) {}
+
+    private Checked preflight(ClusterId source, ClusterId target) {
+        store.read(view -> UpgradeOperations.define(view, source, target, List.of()));
+        List<Preflight.Side> sides = agents.inspectForPreflight(source, target);
+        Preflight.Result result = Preflight.check(sides.getFirst(), sides.getLast());
+        requireNone(result.obstacles(), "Cluster " + source + " cannot be upgraded to cluster " + target);
+        return new Checked(
+                result.warnings(),
+                sides.stream()
+                        .filter(side -> side.server().majorVersion() >= ReplicationSlot.FIRST_VERSION_WITH_FAILOVER)
+                        .map(Preflight.Side::id)
+                        .toList());
+    }
+
+    private static void requireNone(List<UpgradeObstacle> obstacles, String refusal) {
+        if (!obstacles.isEmpty()) {
             throw new ProblemException(
                     PREFLIGHT_FAILED,
-                    "Cluster " + source + " cannot be upgraded to cluster " + target
-                            + " until these obstacles are removed. Nothing was changed.",
-                    result.obstacles().stream()
+                    refusal + " until these obstacles are removed. Nothing was changed.",
+                    obstacles.stream()
                             .map(obstacle -> new FieldError(obstacle.type(), obstacle.message()))
                             .toList());
         }
-        return result.warnings();
     }
 
     @GetMapping
@@ -138,18 +150,18 @@ class UpgradesController {
 
     @PostMapping("/cutover")
     @Operation(operationId = "cutOverUpgrade", summary = "Move the listeners to the new cluster", description = """
-            Compares the data, pauses poolers, fences this cluster, catches up and moves its listeners. The upgrade then \
+            Compares the declarations and the data, pauses poolers, fences this cluster, catches up and moves its listeners. The upgrade then \
             waits again. If the step `cutover-N` is `SKIPPED`, this cluster is still serving. Requires the `admin` scope.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     @ApiResponse(
             responseCode = "409",
-            description = "operation-not-waiting or cluster-not-ready",
+            description = "operation-not-waiting, cluster-not-ready or preflight-failed",
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> cutOver(
             @PathVariable ClusterId id,
             @Valid @RequestBody(required = false) @Nullable CutoverRequest body,
             WriteRequest write) {
-        return moveListeners(id, UpgradeOperations.CUTOVER, requireNonNullElse(body, CutoverRequest.DEFAULT), write);
+        return moveListeners(id, UpgradeSteps.CUTOVER, requireNonNullElse(body, CutoverRequest.DEFAULT), write);
     }
 
     @PostMapping("/rollback")
@@ -159,13 +171,13 @@ class UpgradesController {
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     @ApiResponse(
             responseCode = "409",
-            description = "operation-not-waiting or cluster-not-ready",
+            description = "operation-not-waiting, cluster-not-ready or preflight-failed",
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> rollBack(
             @PathVariable ClusterId id,
             @Valid @RequestBody(required = false) @Nullable CutoverRequest body,
             WriteRequest write) {
-        return moveListeners(id, UpgradeOperations.ROLLBACK, requireNonNullElse(body, CutoverRequest.DEFAULT), write);
+        return moveListeners(id, UpgradeSteps.ROLLBACK, requireNonNullElse(body, CutoverRequest.DEFAULT), write);
     }
 
     @PostMapping("/finish")
@@ -184,11 +196,14 @@ class UpgradesController {
 
     private ResponseEntity<?> moveListeners(ClusterId id, String kind, CutoverRequest body, WriteRequest write) {
         String caller = Caller.current().name();
-        return steer(
-                id,
-                body,
-                write,
-                (change, upgrade) -> UpgradeOperations.moveListeners(change, upgrade, kind, body, caller));
+        // The step compares them again, but only after the data, which can take hours.
+        Supplier<List<UpgradeObstacle>> differences = OperationStarter.checkInAdvance(() -> agents.findDifferences(
+                UpgradeStore.upgradeOf(store.read(view -> UpgradeOperations.requireActive(view, id)))));
+        return steer(id, body, write, (change, upgrade) -> {
+            var moving = UpgradeOperations.moveListeners(change, upgrade, kind, body, caller);
+            requireNone(differences.get(), "The listeners of cluster " + id + " cannot be moved");
+            return moving;
+        });
     }
 
     private ResponseEntity<?> steer(
@@ -203,7 +218,7 @@ class UpgradesController {
         ClusterAccess access = ClusterAccess.current();
         return writes.execute(write, Optional.of(body), change -> {
             var upgrade = UpgradeOperations.requireActive(change, id);
-            access.require(change, Upgrade.of(upgrade).target());
+            access.require(change, UpgradeStore.upgradeOf(upgrade).target());
             write.preconditions().require("operation " + upgrade.id(), Optional.of(upgrade.version()));
             OperationView view = OperationView.of(command.apply(change, upgrade));
             return write.dryRun() ? ResponseEntity.ok(view) : OperationStarter.accepted(view);

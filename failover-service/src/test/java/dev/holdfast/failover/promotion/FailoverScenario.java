@@ -19,6 +19,7 @@ import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -53,6 +54,7 @@ final class FailoverScenario {
     Map<String, String> parameters = Map.of();
     Optional<Instant> failingSince = Optional.empty();
     boolean consistencyChecked = true;
+    List<Hold> holds = List.of();
     boolean hasPoolers;
     Optional<FailoverSnapshot.PoolerPauseResult> poolerPause = Optional.empty();
     PrimaryRecord record;
@@ -282,6 +284,7 @@ final class FailoverScenario {
                 failingSince,
                 consistencyChecked,
                 Optional.empty(),
+                holds,
                 hasPoolers,
                 poolerPause);
     }

@@ -11,9 +11,11 @@ import dev.holdfast.api.upgrade.ServerInventory.Database;
 import dev.holdfast.api.upgrade.ServerInventory.Extension;
 import dev.holdfast.api.upgrade.ServerInventory.Parameter;
 import dev.holdfast.api.upgrade.UpgradeObstacle;
+import dev.holdfast.failover.upgrade.decision.Upgrade;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.PostgresClusterSpec;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PreflightTest {
 
@@ -31,7 +34,7 @@ class PreflightTest {
             new Database("shop", "C", 2 * GB, false, List.of(new Extension("postgis", "3.5", true, COLUMNS)));
     private static final Database EMPTY_SHOP = new Database("shop", "C", 0, true, List.of());
 
-    private static final ServerInventory SOURCE = new ServerInventory(
+    static final ServerInventory SOURCE = new ServerInventory(
             15,
             List.of(SHOP),
             Set.of("shop"),
@@ -113,7 +116,34 @@ class PreflightTest {
                         ROLE,
                         TARGET.withParameters(Map.of("work_mem", new Parameter("4MB", false))),
                         "parameters"),
+                argumentSet("other hba", "'hba': ['host all all 10.0.0.0/8 scram-sha-256']", TARGET, "hba"),
+                argumentSet("role only on the target", "'roles': {'other': {}}", TARGET, "roles"),
+                argumentSet("other time zone", ROLE, withParameter(TARGET, "timezone", "CET"), "parameters"),
+                argumentSet(
+                        "parameter of an application", ROLE, withParameter(TARGET, "app.key", "SECRET"), "parameters"),
                 argumentSet("async", "'failover': {'durability': 'ASYNC'}", TARGET, "durability"));
+    }
+
+    private static ServerInventory withParameter(ServerInventory server, String name, String value) {
+        Map<String, Parameter> parameters = new HashMap<>(server.parameters());
+        parameters.put(name, new Parameter(value, true));
+        return server.withParameters(parameters);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void comparesPasswordsAndBehaviorButNotTuningBeforeTheListenersMove(boolean rollback) {
+        Preflight.Side target = side("db18", ROLE, TARGET);
+
+        assertThat(DeclarationComparison.obstacles(
+                        side("db", ROLE.replace("SECRET", "rotated"), withParameter(SOURCE, "timezone", "CET")),
+                        target,
+                        rollback))
+                .extracting(UpgradeObstacle::type)
+                .containsExactly("roles", "parameters");
+        assertThat(DeclarationComparison.obstacles(
+                        side("db", ROLE, withParameter(SOURCE, "shared_buffers", "8GB")), target, rollback))
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -124,6 +124,7 @@ class SyntheticAgentReportsTest {
                 Optional.empty(),
                 true,
                 Optional.empty(),
+                List.of(),
                 false,
                 Optional.empty()));
         record = decision.record();

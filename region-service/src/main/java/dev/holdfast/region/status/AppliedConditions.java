@@ -65,10 +65,10 @@ public final class AppliedConditions {
         }
         Optional<Rollout> stored =
                 cluster.primary().get().record().maintenanceTasks().rollout();
-        if (stored.isEmpty() && spec.effectiveParameters().isEmpty()) {
+        if (stored.isEmpty() && cluster.effectiveParameters().isEmpty()) {
             return new Condition(PARAMETERS, TRUE, "APPLIED", "No parameters are declared.");
         }
-        String digest = ServerParameters.digest(spec.effectiveParameters());
+        String digest = ServerParameters.digest(cluster.effectiveParameters());
         if (stored.filter(known -> known.digest().equals(digest)).isEmpty()) {
             return new Condition(PARAMETERS, UNKNOWN, "NOT_STARTED", "failover-service has not started the rollout.");
         }

@@ -3,11 +3,13 @@ package dev.holdfast.api.gateway;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -25,6 +27,7 @@ import java.util.Optional;
  * @param pendingDataLossChecks former primaries that must rejoin before data loss can be measured
  * @param durabilityRisks reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
  * @param servedBy cluster to which an upgrade has moved the listeners. Absent if they lead to this cluster.
+ * @param holds what unfinished operations need from the cluster. Empty if there are none.
  */
 public record PrimaryStatus(
         FailoverPhase phase,
@@ -38,7 +41,8 @@ public record PrimaryStatus(
         Optional<ScheduledSwitchover> scheduled,
         List<NodeId> pendingDataLossChecks,
         List<String> durabilityRisks,
-        Optional<ClusterId> servedBy) {
+        Optional<ClusterId> servedBy,
+        List<Hold> holds) {
 
     /**
      * The reason why failover is blocked.
@@ -52,5 +56,7 @@ public record PrimaryStatus(
     public PrimaryStatus {
         pendingDataLossChecks = List.copyOf(pendingDataLossChecks);
         durabilityRisks = List.copyOf(durabilityRisks);
+        // An earlier version does not send the field.
+        holds = List.copyOf(Objects.requireNonNullElse(holds, List.of()));
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,6 +48,7 @@ import java.util.Set;
  * @param globalPause pause of automatic failover for all clusters. Absent unless paused.
  * @param scheduled scheduled switchover, if any
  * @param hooks pending hook calls, and hooks that rejected the switchover
+ * @param holds what unfinished operations need from the cluster. Empty if there are none.
  * @param warnings side effects of the request, such as logical replication slots that are lost. Empty in {@code GET}
  *     responses.
  * @param version revision of the last change to this resource
@@ -71,6 +74,7 @@ public record PrimaryView(
         Optional<ClusterPrimary.Pause> globalPause,
         Optional<ScheduledSwitchover> scheduled,
         List<PendingHook> hooks,
+        List<Hold> holds,
         List<String> warnings,
         Revision version) {
 
@@ -118,6 +122,8 @@ public record PrimaryView(
     public record PendingHook(String failover, String hook, FailoverHook.When when, Optional<String> rejectionReason) {}
 
     public PrimaryView {
+        // An earlier version does not send the field.
+        holds = List.copyOf(Objects.requireNonNullElse(holds, List.of()));
         warnings = List.copyOf(warnings);
     }
 
@@ -165,6 +171,7 @@ public record PrimaryView(
                 stored.hooks().runs().stream()
                         .map(run -> new PendingHook(run.failover(), run.hook(), run.when(), run.rejectionReason()))
                         .toList(),
+                stored.holds(),
                 warnings,
                 version(globalPause, stored));
     }

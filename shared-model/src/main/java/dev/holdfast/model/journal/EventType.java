@@ -63,6 +63,7 @@ public enum EventType implements JournalEventType {
     /** An operator canceled a scheduled switchover. */
     SWITCHOVER_UNSCHEDULED,
     REPLICATION_CHANGED,
+    HOLDS_CHANGED,
     NODE_CLONED,
     /** DNS names or Kubernetes Services now point to the cluster's current primary and standbys. */
     ENDPOINTS_PUBLISHED,

@@ -26,6 +26,12 @@ public record ReplicationSlot(
         long retainedBytes,
         Optional<Long> xminAge) {
 
+    /** The start of the names of the slots of a major upgrade. Those of standbys start with {@code holdfast_}. */
+    public static final String UPGRADE_PREFIX = "upgrade_holdfast_";
+
+    /** The first major version of PostgreSQL that has failover slots. */
+    public static final int FIRST_VERSION_WITH_FAILOVER = 17;
+
     /** The kinds of slots. */
     public enum Kind {
         /** A physical slot that an agent created for a standby. */

@@ -7,6 +7,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.NodeRole;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param scheduled the scheduled switchover
  * @param hooks the hooks that are due
  * @param redirect present if an upgrade holds or has moved the listeners
+ * @param holds what unfinished operations need from the cluster
  * @param version the revision of the last change
  */
 @RecordBuilder
@@ -26,6 +28,7 @@ public record ClusterPrimary(
         Optional<ScheduledSwitchover> scheduled,
         HookRuns hooks,
         Optional<ListenerRedirect> redirect,
+        List<Hold> holds,
         Revision version)
         implements ClusterPrimaryBuilder.With {
 
@@ -38,13 +41,22 @@ public record ClusterPrimary(
      */
     public record Pause(String by, String reason, @Identity Instant since) {}
 
+    public ClusterPrimary {
+        holds = List.copyOf(holds);
+    }
+
     /** Creates an instance without a scheduled switchover or pending hooks. */
     public ClusterPrimary(ClusterId cluster, PrimaryRecord record, Optional<Pause> paused, Revision version) {
-        this(cluster, record, paused, Optional.empty(), HookRuns.NONE, Optional.empty(), version);
+        this(cluster, record, paused, Optional.empty(), HookRuns.NONE, Optional.empty(), List.of(), version);
     }
 
     public NodeRole roleOf(NodeId node) {
         return record.primaryState().primary().equals(node) ? NodeRole.PRIMARY : NodeRole.STANDBY;
+    }
+
+    /** Returns the other cluster to which an upgrade has moved the listeners; empty if they lead to this one. */
+    public Optional<ClusterId> servedBy() {
+        return redirect.map(ListenerRedirect::to).filter(to -> !to.equals(cluster));
     }
 
     public ClusterPrimary with(PrimaryRecord next) {

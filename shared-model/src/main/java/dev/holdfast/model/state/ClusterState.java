@@ -8,6 +8,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,6 +111,20 @@ public record ClusterState(
         public ClusterSnapshot(
                 Cluster cluster, List<Node> nodes, Map<NodeId, NodeHealth> health, Optional<ClusterPrimary> primary) {
             this(cluster, nodes, health, primary, Optional.empty(), Optional.empty(), Set.of());
+        }
+
+        /** Returns what unfinished operations need from the cluster. */
+        public List<Hold> holds() {
+            return primary.map(ClusterPrimary::holds).orElse(List.of());
+        }
+
+        /** Returns the PostgreSQL parameters that the servers should have: the declared ones, and those that holds need. */
+        public Map<String, String> effectiveParameters() {
+            Map<String, String> parameters = new TreeMap<>(cluster.spec().effectiveParameters());
+            if (Hold.find(holds(), Hold.Type.SYNCHRONIZE_SLOTS).isPresent()) {
+                parameters.putIfAbsent("sync_replication_slots", "on");
+            }
+            return parameters;
         }
 
         public ClusterSnapshot with(Optional<ClusterSpares> known) {

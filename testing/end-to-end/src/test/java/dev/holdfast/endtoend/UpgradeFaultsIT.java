@@ -158,6 +158,44 @@ class UpgradeFaultsIT {
         assertEnded("CANCELLED", "Cluster db is serving", clusters.awaitRest(cancel(upgrade), TIMEOUT));
     }
 
+    /** The slots of PostgreSQL 15 cannot fail over. */
+    @Test
+    void holdsSwitchoversAndParameterRollouts() throws Exception {
+        JsonNode upgrade = prepare();
+        String primary = clusters.primary(BLUE);
+        clusters.control().patch("/api/v1/clusters/db", """
+                {"type": "POSTGRESQL", "parameters": {"shared_buffers": "96MB"}}""");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(clusters.control()
+                                .get("/api/v1/clusters/db/parameters")
+                                .at("/rollout/detail")
+                                .asString())
+                        .contains("which waits for operation "
+                                + upgrade.path("id").asString()));
+        for (String request : List.of("switchover", "rolling-restart")) {
+            assertThatThrownBy(() -> clusters.control().post("/api/v1/clusters/db/" + request))
+                    .hasMessageContainingAll("409", "holds the primary");
+        }
+        assertThat(clusters.control().get("/api/v1/status").toString()).contains("KEEP_PRIMARY", "WRITES_FENCED");
+
+        clusters.control()
+                .awaitSuccess(
+                        clusters.control().post("/api/v1/nodes/" + primary + "/restart", "{\"primary\": \"IN_PLACE\"}"),
+                        TIMEOUT);
+        clusters.control().patch("/api/v1/clusters/db18", """
+                {"type": "POSTGRESQL", "parameters": {"shared_buffers": "96MB"}}""");
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() ->
+                        clusters.sql(GREEN, "postgres", "SHOW shared_buffers").equals("96MB"));
+        clusters.awaitHealthy();
+
+        assertThat(clusters.primary(BLUE)).isEqualTo(primary);
+        assertServing(GREEN, clusters.awaitRest(request("cutover", "{}"), TIMEOUT));
+        assertServing(BLUE, clusters.awaitRest(request("rollback", "{}"), TIMEOUT));
+        assertEnded("CANCELLED", "Cluster db is serving", clusters.awaitRest(cancel(upgrade), TIMEOUT));
+    }
+
     @Test
     void stopsWhenRowsDiffer() throws Exception {
         prepare();
@@ -246,9 +284,14 @@ class UpgradeFaultsIT {
         awaitNewPrimary(GREEN, green);
         green.crash();
 
+        // The standbys have had only a moment to synchronize the slots. Without them, the upgrade finishes by itself.
+        if (clusters.awaitRest(upgrade, TIMEOUT).path("state").asString().equals(WAITING)) {
+            request("finish", "{}");
+        }
         JsonNode ended = clusters.control().awaitSuccess(upgrade, TIMEOUT);
-        assertThat(ended.path("outcome").asString())
-                .contains("Cluster db18 is serving", "a rollback was no longer possible");
+        assertThat(ended.path("outcome").asString()).contains("Cluster db18 is serving");
+        assertThat(ended.path("outcome").asString().contains("a rollback was no longer possible"))
+                .isEqualTo(ended.path("parameters").hasNonNull("rollbackLost"));
         assertThat(clusters.sql(GREEN, "shop", MajorUpgradeIT.LEFTOVERS)).isEqualTo("0");
         assertThatThrownBy(() -> clusters.sql(BLUE, "shop", "DELETE FROM items"))
                 .hasMessageContaining("read-only");

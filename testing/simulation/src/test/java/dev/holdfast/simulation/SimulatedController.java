@@ -232,6 +232,7 @@ final class SimulatedController {
                 Optional.empty(),
                 true,
                 Optional.empty(),
+                List.of(),
                 world.options.withOperator(),
                 poolerPause);
     }

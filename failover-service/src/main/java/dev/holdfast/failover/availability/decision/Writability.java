@@ -7,10 +7,14 @@ import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
 import dev.holdfast.failover.promotion.safety.NodeDiagnosis;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -21,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -71,6 +76,47 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
         return sample.with(new Past(
                 lastReplicatedAt.filter(oldest::isBefore),
                 stall.filter(period -> period.until().isAfter(oldest))));
+    }
+
+    /**
+     * Assesses a cluster whose holds or listeners make its own servers irrelevant.
+     *
+     * @param clusters finds the cluster to which an upgrade has moved the listeners
+     * @return empty if the cluster's own servers decide
+     */
+    public static Optional<Writability> ofListeners(
+            Instant now, ClusterPrimary stored, Function<ClusterId, Optional<ClusterSnapshot>> clusters) {
+        return Hold.find(stored.holds(), Hold.Type.WRITES_PAUSED)
+                .map(hold -> unwritable(now, "Writes were paused, because " + hold.reason() + "."))
+                .or(() -> stored.servedBy()
+                        .map(other -> clusters.apply(other)
+                                .map(serving -> ofVerdicts(now, serving))
+                                .orElse(unknown(now))));
+    }
+
+    /** Another replica may own the serving cluster and have its reports, so only the store's evidence is used. */
+    private static Writability ofVerdicts(Instant now, ClusterSnapshot serving) {
+        if (serving.primary().isEmpty()) {
+            return unknown(now);
+        }
+        PrimaryRecord record = serving.primary().get().record();
+        NodeId primary = record.primaryState().primary();
+        String subject = "The listeners lead to cluster " + serving.cluster().id() + ", whose ";
+        if (isUnhealthy(serving, primary)) {
+            return unwritable(now, subject + "primary " + primary + " failed its health checks.");
+        }
+        if (record.phase() == FailoverPhase.FENCING || !record.primaryState().confirmed()) {
+            return unwritable(now, subject + "primary was being replaced.");
+        }
+        SyncQuorum quorum = record.primaryState().desired();
+        if (quorum.standbys().stream()
+                        .filter(node -> !isUnhealthy(serving, node))
+                        .count()
+                < quorum.required()) {
+            return unwritable(now, subject + "commits waited for a synchronous standby.");
+        }
+        boolean isHealthy = serving.healthOf(primary).map(NodeHealth::status).equals(Optional.of(HealthStatus.HEALTHY));
+        return isHealthy ? writable(now, Optional.empty()) : unknown(now);
     }
 
     private static Optional<Period> lastStall(NodeObservation report, FailoverSnapshot snapshot) {

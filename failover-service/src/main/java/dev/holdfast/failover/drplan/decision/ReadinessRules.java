@@ -12,6 +12,8 @@ import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -64,6 +66,21 @@ public record ReadinessRules(DrPlanSpec plan, DrStep step) {
                     Status.NOT_READY,
                     "The RPO is 0s, but a failover of %s could lose writes; use quorum durability."
                             .formatted(promotion.cluster()));
+        }
+        Optional<ClusterPrimary> stored = view.primary(promotion.cluster());
+        Optional<Hold> hold = stored.flatMap(primary -> Hold.againstSwitchover(primary.holds()));
+        if (step.kind() == DrStep.Kind.SWITCHOVER
+                && hold.isPresent()
+                && !destinations(view)
+                        .contains(stored.orElseThrow().record().primaryState().primary())) {
+            return check(
+                    CheckType.FAILOVER,
+                    Status.NOT_READY,
+                    "Operation %s holds the primary of %s: %s."
+                            .formatted(
+                                    hold.get().operation(),
+                                    promotion.cluster(),
+                                    hold.get().reason()));
         }
         boolean blocked = readiness.conditions().stream()
                 .anyMatch(condition -> condition.blocking() && !AUTOMATIC_ONLY.contains(condition.type()));

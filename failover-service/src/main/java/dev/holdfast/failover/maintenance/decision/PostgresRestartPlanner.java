@@ -5,6 +5,7 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.failover.maintenance.decision.OperationPlan.Ready;
 import dev.holdfast.failover.maintenance.decision.OperationPlan.Rejected;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.operation.OperationStep;
@@ -67,10 +68,23 @@ final class PostgresRestartPlanner {
                                     + " with force=true and a reason if writes may block while a standby restarts.")
                             .formatted(first.id(), status.describe()));
         }
+        boolean bySwitchover =
+                spec.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER;
+        Optional<Hold> hold =
+                bySwitchover ? Hold.againstSwitchover(snapshot.holds()) : Hold.againstRestart(snapshot.holds());
+        if (hold.isPresent()
+                && status.isPrimary(nodes.getLast().id())
+                && !spec.parameters().force()) {
+            return Rejected.of(
+                    ProblemCode.OPERATION_IN_PROGRESS,
+                    "%s cannot be restarted now, because %s."
+                            .formatted(
+                                    nodes.getLast().id(),
+                                    hold.get().toRejection().reason()));
+        }
         List<OperationStep> steps = new ArrayList<>();
         for (Node node : nodes) {
-            boolean switchOver = status.isPrimary(node.id())
-                    && spec.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER;
+            boolean switchOver = bySwitchover && status.isPrimary(node.id());
             List<StepKind> kinds = Stream.of(
                             StepKind.AWAIT_STANDBYS,
                             StepKind.SWITCH_OVER,

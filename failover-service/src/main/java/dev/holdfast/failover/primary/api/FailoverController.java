@@ -80,7 +80,7 @@ class FailoverController {
             @PathVariable ClusterId id,
             @Parameter(
                             description =
-                                    "Proceeds even if failover slots are lost. Requires the `admin` scope and a reason.")
+                                    "Proceeds despite holds, and even if failover slots are lost. Requires the `admin` scope and a reason.")
                     @RequestParam(defaultValue = "false")
                     boolean force,
             @Valid @RequestBody(required = false) @Nullable SwitchoverRequest body,
@@ -97,7 +97,7 @@ class FailoverController {
                     Optional.of(request),
                     change -> FailoverCommands.scheduleSwitchover(change, id, request, force, caller));
         }
-        return submit(write, id, Optional.of(request), request.toTemplate(caller, force));
+        return submit(write, id, Optional.of(request), request.toTemplate(Caller.current(), force));
     }
 
     @PostMapping("/switchover/cancel")

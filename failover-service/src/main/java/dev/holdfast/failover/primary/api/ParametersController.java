@@ -45,7 +45,7 @@ class ParametersController {
     }
 
     private static ParametersView toView(ClusterSnapshot snapshot, StatusResponses responses) {
-        Map<String, String> declared = snapshot.cluster().spec().effectiveParameters();
+        Map<String, String> declared = snapshot.effectiveParameters();
         String digest = ServerParameters.digest(declared);
         return new ParametersView(
                 snapshot.cluster().id(),

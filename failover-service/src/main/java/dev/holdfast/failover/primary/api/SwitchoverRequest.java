@@ -4,6 +4,7 @@ import dev.holdfast.api.VisibleText;
 import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.web.Caller;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
@@ -33,12 +34,12 @@ public record SwitchoverRequest(
     /**
      * Returns the request for the decider, which starts the switchover immediately.
      *
-     * @param force whether to proceed even if failover slots are lost
+     * @param force whether to proceed despite holds, and even if failover slots are lost
      */
-    public RequestTemplate toTemplate(String operator, boolean force) {
+    public RequestTemplate toTemplate(Caller caller, boolean force) {
         return new RequestTemplate(
                 epoch,
                 current -> new OperatorRequest.Switchover(
-                        current, operator, target, reason.orElse(""), Optional.empty(), force));
+                        current, caller.name(), target, reason.orElse(""), Optional.empty(), force, caller.agent()));
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.failover.promotion.model;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param failingSince when an UNHEALTHY primary last passed a health check; empty for any other verdict
  * @param consistencyChecked whether the consistency check of this epoch is done or not required
  * @param operation the operation running on the cluster, such as a rolling restart
+ * @param holds what other operations need from the cluster
  * @param hasPoolers whether the cluster declares poolers, which a switchover pauses before it stops the primary
  * @param poolerPause the result of this controller's latest attempt to pause the poolers
  */
@@ -42,6 +44,7 @@ public record FailoverSnapshot(
         Optional<Instant> failingSince,
         boolean consistencyChecked,
         Optional<ActiveOperation> operation,
+        List<Hold> holds,
         boolean hasPoolers,
         Optional<PoolerPauseResult> poolerPause)
         implements FailoverSnapshotBuilder.With {
@@ -54,6 +57,7 @@ public record FailoverSnapshot(
     public record ActiveOperation(String id, String type, String startedBy, boolean running) {}
 
     public FailoverSnapshot {
+        holds = List.copyOf(holds);
         members = List.copyOf(members);
         reports = Map.copyOf(reports);
         parameters = Map.copyOf(parameters);

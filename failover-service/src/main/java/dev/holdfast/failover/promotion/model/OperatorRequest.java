@@ -30,7 +30,9 @@ public sealed interface OperatorRequest {
      * Transfers the primary role without data loss and with minimal interruption.
      *
      * @param operation the ID of the operation that the switchover is part of, if any
-     * @param force whether to proceed even if failover slots are lost
+     * @param force whether to proceed despite holds, and even if failover slots are lost
+     * @param primaryStopping whether the primary is shutting down in any case, so that a hold would only turn the
+     *     switchover into a failover
      */
     record Switchover(
             long epoch,
@@ -38,8 +40,20 @@ public sealed interface OperatorRequest {
             Optional<NodeId> target,
             String reason,
             Optional<String> operation,
-            boolean force)
+            boolean force,
+            boolean primaryStopping)
             implements OperatorRequest {
+
+        /** Creates a switchover from a primary that could keep running. */
+        public Switchover(
+                long epoch,
+                String operator,
+                Optional<NodeId> target,
+                String reason,
+                Optional<String> operation,
+                boolean force) {
+            this(epoch, operator, target, reason, operation, force, false);
+        }
 
         /** Creates a switchover that is not part of an operation. */
         public Switchover(long epoch, String operator, Optional<NodeId> target, String reason) {
@@ -75,7 +89,7 @@ public sealed interface OperatorRequest {
      *
      * @param id identifies the restart
      * @param timeout time after which the restart is aborted
-     * @param force restart even if commits would block meanwhile
+     * @param force restart despite holds, and even if commits would block meanwhile
      */
     record Restart(long epoch, String operator, NodeId node, String id, Duration timeout, boolean force, String reason)
             implements OperatorRequest {}

@@ -9,6 +9,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.MaintenanceTasks.Restart.State;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -64,8 +65,12 @@ public final class NodeMaintenancePlanner {
         if (conditions.freshReport(node).isEmpty()) {
             return rejection(Rejection.Code.AGENT_UNREACHABLE, "the agent of " + node + " is unreachable");
         }
-        return request.force()
-                ? Optional.empty()
+        if (request.force()) {
+            return Optional.empty();
+        }
+        Optional<Hold> hold = Hold.againstRestart(conditions.snapshot().holds());
+        return hold.isPresent() && node.equals(conditions.primary())
+                ? hold.map(Hold::toRejection)
                 : quorumLossRejection(
                         conditions, node, "it follows the primary again; add a standby first, or force the restart");
     }

@@ -12,6 +12,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
@@ -122,7 +123,10 @@ public record ParameterRollout(FailoverConditions conditions) {
     private Optional<String> findObstacle() {
         if (awaitsPrimaryRestart()) {
             return Optional.of(conditions.primary() + " must be restarted" + (needsRestartInPlace() ? " in place" : "")
-                    + " to apply " + pendingOnPrimary());
+                    + " to apply " + pendingOnPrimary()
+                    + blockingHold()
+                            .map(hold -> ", which waits for operation " + hold.operation() + ": " + hold.reason())
+                            .orElse(""));
         }
         return Stream.concat(standbys().stream(), Stream.of(conditions.primary()))
                 .filter(this::hasTargetParameters)
@@ -130,6 +134,11 @@ public record ParameterRollout(FailoverConditions conditions) {
                         .filter(reported -> !reported.overridden().isEmpty())
                         .map(reported -> node + " overrides " + reported.overridden()))
                 .findFirst();
+    }
+
+    private Optional<Hold> blockingHold() {
+        List<Hold> holds = conditions.snapshot().holds();
+        return needsRestartInPlace() ? Hold.againstRestart(holds) : Hold.againstSwitchover(holds);
     }
 
     /**

@@ -148,7 +148,7 @@ public record CandidateSelector(FailoverConditions conditions) {
         if (stoppedForSwitchover || isSlotHolderWaitOver()) {
             return Optional.empty();
         }
-        Comparator<NodeId> bySlots = new SlotTracker(conditions).byKeptSlots();
+        Comparator<NodeId> bySlots = SlotTracker.ofConsumers(conditions).byKeptSlots();
         Optional<NodeId> lastFailed = conditions.record().activeFailover().flatMap(ActiveFailover::lastFailedCandidate);
         return bestSafeCandidate()
                 .flatMap(best -> conditions.readyStandbys().stream()

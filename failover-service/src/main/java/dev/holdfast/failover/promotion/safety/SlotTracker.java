@@ -23,8 +23,20 @@ import java.util.stream.Collectors;
 /**
  * Tracks the primary's failover slots, and determines which replication slots the promotion of a node would lose
  * (PostgreSQL manual, "Logical Replication Failover").
+ *
+ * @param countsUpgrades whether the slots of a major upgrade must be kept too
  */
-public record SlotTracker(FailoverConditions conditions) {
+public record SlotTracker(FailoverConditions conditions, boolean countsUpgrades) {
+
+    /** Creates a tracker of all failover slots. */
+    public SlotTracker(FailoverConditions conditions) {
+        this(conditions, true);
+    }
+
+    /** Returns a tracker for a promotion that must not wait for an upgrade. */
+    public static SlotTracker ofConsumers(FailoverConditions conditions) {
+        return new SlotTracker(conditions, false);
+    }
 
     /** The slots for the initial copy of a subscription's tables. The subscriber drops and recreates them as needed. */
     private static final Pattern TABLE_SYNC_SLOT = Pattern.compile("pg_\\d+_sync_\\d+_\\d+");
@@ -46,7 +58,9 @@ public record SlotTracker(FailoverConditions conditions) {
         }
         int timeline = primary.orElseThrow().position().timeline();
         Set<String> names = reported.get();
-        Set<String> newlyLost = timeline == stored.timeline() ? Set.of() : without(stored.names(), names);
+        // An upgrade reports the loss of its slots itself, and never creates them again.
+        Set<String> newlyLost =
+                timeline == stored.timeline() ? Set.of() : withoutUpgrades(without(stored.names(), names));
         Set<String> lost = without(stored.lost(), names);
         lost.addAll(newlyLost);
         FailoverSlots next =
@@ -83,9 +97,16 @@ public record SlotTracker(FailoverConditions conditions) {
     }
 
     private Set<String> requiredSlots() {
-        return runningPrimary()
+        Set<String> names = runningPrimary()
                 .flatMap(SlotTracker::failoverSlots)
                 .orElse(conditions.record().failoverSlots().names());
+        return countsUpgrades ? names : withoutUpgrades(names);
+    }
+
+    private static Set<String> withoutUpgrades(Set<String> names) {
+        return names.stream()
+                .filter(name -> !name.startsWith(ReplicationSlot.UPGRADE_PREFIX))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the logical slots that the node has as the primary or would keep, as far as it has reported them. */

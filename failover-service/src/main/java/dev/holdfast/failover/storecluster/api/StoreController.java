@@ -76,7 +76,7 @@ class StoreController {
                     "must be omitted, because a switchover of the store cannot be scheduled");
         }
         request.target().ifPresent(this::requireMember);
-        return submit(write, request.toTemplate(Caller.current().name(), false));
+        return submit(write, request.toTemplate(Caller.current(), false));
     }
 
     @PostMapping("/failover")

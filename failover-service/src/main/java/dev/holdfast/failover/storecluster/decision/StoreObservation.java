@@ -108,6 +108,7 @@ public record StoreObservation(
                 Optional.empty(),
                 true,
                 Optional.empty(),
+                List.of(),
                 false,
                 Optional.empty());
     }

@@ -14,6 +14,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
@@ -42,6 +43,7 @@ class OperationPlanTest {
     private static final NodeId THIRD = new NodeId("pg-3");
 
     private SyncQuorum guaranteed = new SyncQuorum(1, Set.of(STANDBY, THIRD));
+    private List<Hold> holds = List.of();
     private RestartOptions parameters = new RestartOptions(Optional.empty(), Optional.empty());
 
     @ParameterizedTest
@@ -83,6 +85,23 @@ class OperationPlanTest {
         parameters = parameters.primary(PrimaryRestart.IN_PLACE);
         assertThat(steps(restart(Optional.of(PRIMARY), false)))
                 .containsExactly("await-standbys pg-1", "restart-server pg-1", "await-replication pg-1");
+    }
+
+    @Test
+    void restartsHeldPrimaryOnlyAsTheHoldAllows() {
+        holds = List.of(new Hold(Hold.Type.KEEP_PRIMARY, "4711", "it has the slots"));
+        assertThat(restart(Optional.empty(), false)).isInstanceOfSatisfying(OperationPlan.Rejected.class, rejected -> {
+            assertThat(rejected.code()).isEqualTo(ProblemCode.OPERATION_IN_PROGRESS);
+            assertThat(rejected.detail()).contains("pg-1", "operation 4711", "in place");
+        });
+        assertThat(restart(Optional.of(STANDBY), false)).isInstanceOf(OperationPlan.Ready.class);
+
+        parameters = parameters.primary(PrimaryRestart.IN_PLACE);
+        assertThat(restart(Optional.empty(), false)).isInstanceOf(OperationPlan.Ready.class);
+
+        holds = List.of(new Hold(Hold.Type.KEEP_RUNNING, "4711", "it is being copied"));
+        assertThat(restart(Optional.empty(), false)).isInstanceOf(OperationPlan.Rejected.class);
+        assertThat(restart(Optional.empty(), true)).isInstanceOf(OperationPlan.Ready.class);
     }
 
     @Test
@@ -179,10 +198,11 @@ class OperationPlanTest {
                 nodes,
                 nodes.stream().map(OperationPlanTest::healthy).toList(),
                 Optional.of(new ClusterPrimary(
-                        ORDERS,
-                        initial.with(initial.primaryState().withSettings(guaranteed, guaranteed, 1)),
-                        Optional.empty(),
-                        new Revision(2))));
+                                ORDERS,
+                                initial.with(initial.primaryState().withSettings(guaranteed, guaranteed, 1)),
+                                Optional.empty(),
+                                new Revision(2))
+                        .withHolds(holds)));
     }
 
     private static Node node(NodeId id) {

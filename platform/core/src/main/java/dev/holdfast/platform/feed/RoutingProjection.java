@@ -20,7 +20,6 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.BlockedFailoverRemedies;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PendingSpareWork.Takeover;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -179,7 +178,8 @@ public final class RoutingProjection {
                         .map(PendingDataLossCheck::formerPrimary)
                         .toList(),
                 record.drift().durabilityRisks(),
-                stored.redirect().map(ListenerRedirect::to).filter(to -> !to.equals(stored.cluster())));
+                stored.servedBy(),
+                stored.holds());
     }
 
     /** Omits the reason of a failed verification, which quotes the response of the hook or the agent. */

@@ -21,6 +21,7 @@ import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.ListenerRedirect;
@@ -35,11 +36,14 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.platform.operation.Holds;
+import dev.holdfast.platform.store.operation.OperationId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The store contract for cluster primaries. */
@@ -250,6 +254,24 @@ abstract class ClusterPrimaryContract extends ImportContract {
         });
 
         assertThat(list(view -> view.primaries())).isEmpty();
+    }
+
+    @Test
+    void storesHoldsAndReleasesThoseOfOperationsThatHaveEnded() {
+        putTopology();
+        OperationId operation = new OperationId(new UUID(0, 1));
+        List<Hold> holds = List.of(new Hold(Hold.Type.KEEP_PRIMARY, operation.toString(), "it has the slots"));
+        change(change -> {
+            change.record(entry(EventType.CLUSTER_BOOTSTRAPPED));
+            change.put(primary());
+            Holds.publish(change, SHOP, operation, holds, "tester");
+        });
+        assertThat(list(view -> view.primary(SHOP).orElseThrow().holds())).isEqualTo(holds);
+
+        change(change ->
+                assertThat(Holds.releaseOrphans(change, SHOP, "tester")).isTrue());
+
+        assertThat(list(view -> view.primary(SHOP).orElseThrow().holds())).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdfast.platform.store.postgres;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.ListenerRedirect;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -42,6 +43,10 @@ class ClusterPrimaryRow extends WritableRow<String> {
     @Nullable
     String redirect;
 
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    @Nullable
+    String holds;
+
     long version;
 
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
@@ -62,6 +67,10 @@ class ClusterPrimaryRow extends WritableRow<String> {
         this.redirect = primary.redirect()
                 .map(target -> ColumnCodec.rewrite(stored.map(row -> row.redirect), target, ListenerRedirect.class))
                 .orElse(null);
+        this.holds = primary.holds().isEmpty()
+                ? null
+                : ColumnCodec.rewrite(
+                        stored.map(row -> row.holds), primary.holds().toArray(Hold[]::new), Hold[].class);
         this.version = primary.version().value();
     }
 
@@ -78,6 +87,7 @@ class ClusterPrimaryRow extends WritableRow<String> {
                 Optional.ofNullable(scheduled).map(json -> ColumnCodec.read(json, ScheduledSwitchover.class)),
                 ColumnCodec.read(hooks, HookRuns.class),
                 Optional.ofNullable(redirect).map(json -> ColumnCodec.read(json, ListenerRedirect.class)),
+                holds == null ? List.of() : List.of(ColumnCodec.read(holds, Hold[].class)),
                 new Revision(version));
     }
 

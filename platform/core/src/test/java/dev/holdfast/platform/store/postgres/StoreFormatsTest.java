@@ -4,6 +4,7 @@ import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -48,6 +49,8 @@ class StoreFormatsTest {
                         ScheduledSwitchover.class,
                         "cluster_primary.hooks",
                         HookRuns.class,
+                        "cluster_primary.holds",
+                        Hold[].class,
                         "cluster_spares.active",
                         ClusterSpares.Activation[].class,
                         "cluster_spares.failing",

@@ -12,6 +12,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -74,6 +75,7 @@ class UnknownFieldsIT {
             new Column("cluster_primary", "paused", ClusterPrimary.Pause.class),
             new Column("cluster_primary", "scheduled", ScheduledSwitchover.class),
             new Column("cluster_primary", "hooks", HookRuns.class),
+            new Column("cluster_primary", "holds", Hold[].class),
             new Column("cluster_spares", "active", ClusterSpares.Activation[].class),
             new Column("cluster_spares", "failing", ClusterSpares.FailingNode[].class),
             new Column("cluster_spares", "paused", ClusterPrimary.Pause.class),
@@ -126,6 +128,7 @@ class UnknownFieldsIT {
                         new ScheduledSwitchover(SOME_TIME, NODE, Optional.empty(), "tester", "why", Optional.empty())),
                 HookRuns.NONE,
                 Optional.empty(),
+                List.of(new Hold(Hold.Type.KEEP_PRIMARY, "7", "why")),
                 Revision.NONE));
         change.put(ClusterSpares.none(SHOP)
                 .withActive(List.of(new ClusterSpares.Activation(NODE, SOME_TIME, Optional.empty())))

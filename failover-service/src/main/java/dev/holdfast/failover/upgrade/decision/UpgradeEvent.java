@@ -1,9 +1,6 @@
-package dev.holdfast.failover.upgrade;
+package dev.holdfast.failover.upgrade.decision;
 
-import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEventType;
-import dev.holdfast.platform.store.StateChange;
 
 /** The journal events of upgrades, in addition to those of their operations. A rollback is a cutover in the other direction. */
 public enum UpgradeEvent implements JournalEventType {
@@ -13,9 +10,5 @@ public enum UpgradeEvent implements JournalEventType {
     UPGRADE_CUTOVER_ABORTED,
     UPGRADE_LISTENERS_HELD,
     UPGRADE_LISTENERS_RELEASED,
-    UPGRADE_ROLLBACK_LOST;
-
-    void record(StateChange change, ClusterId source, String message) {
-        change.record(JournalEntry.of(this, "failover-service", message).about(source));
-    }
+    UPGRADE_ROLLBACK_LOST
 }
