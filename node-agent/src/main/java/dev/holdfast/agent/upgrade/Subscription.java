@@ -3,6 +3,8 @@ package dev.holdfast.agent.upgrade;
 import static dev.holdfast.agent.postgres.UpgradeNames.NAME;
 import static dev.holdfast.agent.postgres.UpgradeNames.SLOT_PREFIX;
 
+import java.util.Optional;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.agent.postgres.LibpqQuoting;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
@@ -58,7 +60,8 @@ final class Subscription {
      */
     String createInitialSlot(AdminSession exporter) throws SQLException, PostgresException, InterruptedException {
         new UpgradeRemoval(task).dropSlots(task.peer(database));
-        return exporter.rows("CREATE_REPLICATION_SLOT " + peerSlot() + " LOGICAL pgoutput EXPORT_SNAPSHOT")
+        String options = hasFailoverSlots(task.peer(database)) ? "(SNAPSHOT 'export', FAILOVER)" : "EXPORT_SNAPSHOT";
+        return exporter.rows("CREATE_REPLICATION_SLOT " + peerSlot() + " LOGICAL pgoutput " + options)
                 .getFirst()
                 .get(2);
     }
@@ -76,11 +79,38 @@ final class Subscription {
      * cutover flushes them, and requires a new data comparison after a failover.
      */
     private void create() throws SQLException, PostgresException {
-        String conninfo = task.peerConninfo(database) + " password=" + LibpqQuoting.quote(task.password())
-                + ManagedSettings.KEEPALIVES;
         local.execute(
                 "CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (slot_name = %3$s, streaming = off, create_slot = false, copy_data = false%4$s)"
-                        .formatted(NAME, local.literal(conninfo), peerSlot(), applyAsSuperuser()));
+                        .formatted(NAME, local.literal(conninfo()), peerSlot(), applyAsSuperuser()));
+    }
+
+    /** A former primary could serve its old slot as a standby, which would stop it from synchronizing slots. */
+    private String conninfo() throws PostgresException {
+        return task.peerConninfo(database) + " target_session_attrs=primary password="
+                + LibpqQuoting.quote(task.password()) + ManagedSettings.KEEPALIVES;
+    }
+
+    /** Connects the subscription to the publisher's current primary, which must have the slot. */
+    private void reconnect() throws SQLException, PostgresException {
+        String conninfo = conninfo();
+        if (!local.value("SELECT subconninfo FROM pg_subscription WHERE oid = " + OWN).equals(Optional.of(conninfo))) {
+            local.execute("ALTER SUBSCRIPTION " + NAME + " CONNECTION " + local.literal(conninfo));
+        }
+    }
+
+    private static boolean hasFailoverSlots(AdminSession publisher) throws SQLException {
+        return Catalog.majorVersion(publisher) >= ReplicationSlot.FIRST_VERSION_WITH_FAILOVER;
+    }
+
+    /**
+     * Lets the publisher's slots advance even if it is idle. A standby keeps its copy of a slot only once the original has
+     * passed the point at which the copy was created (PostgreSQL manual, "Replication Slot Synchronization").
+     */
+    static void advanceSlots(AdminSession publisher) throws SQLException {
+        if (hasFailoverSlots(publisher)) {
+            publisher.execute("SELECT pg_current_xact_id()");
+            publisher.execute("SELECT pg_log_standby_snapshot()");
+        }
     }
 
     /**
@@ -97,16 +127,17 @@ final class Subscription {
     void createReverseSlot() throws SQLException {
         String slot = slotName(local, task.request().attempt());
         local.rows("""
-                SELECT pg_create_logical_replication_slot(?, 'pgoutput')
-                WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ?)""", slot, slot);
+                SELECT pg_create_logical_replication_slot(?, 'pgoutput'%s)
+                WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ?)""".formatted(hasFailoverSlots(local) ? ", failover => true" : ""), slot, slot);
     }
 
-    /** Checks that the replication can deliver every change, and returns its lag in bytes. */
+    /** Checks that the replication can deliver every change, also from a new primary, and returns its lag in bytes. */
     long requireIntact() throws SQLException, PostgresException, UpgradeInvalidatedException {
         long lag = requireSlot();
         if (!exists()) {
             throw new UpgradeInvalidatedException("The subscription " + NAME + " of database " + database + " is gone");
         }
+        reconnect();
         if (local.value("SELECT 1 FROM pg_subscription_rel WHERE srsubid = " + OWN + " AND srsubstate <> 'r'")
                 .isPresent()) {
             throw new PostgresException("Some tables of database " + database + " are still being copied");

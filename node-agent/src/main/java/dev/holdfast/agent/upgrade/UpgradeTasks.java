@@ -167,6 +167,7 @@ final class UpgradeTasks {
             new UnreplicatedData(task, database).copySequences();
         });
         new GlobalObjects(task).copy();
+        Subscription.advanceSlots(task.peer(TaskContext.MAIN_DATABASE));
         return lag.get() > LAG_BYTES ? "The subscriber is more than 64 MB behind." : "The subscriber is up to date.";
     }
 

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -118,7 +118,7 @@ class UpgradeSwitchoverIT {
         int count = 0;
         for (JsonNode node :
                 clusters.control().get("/api/v1/clusters/" + cluster).at("/spec/nodes")) {
-            int port = Endpoint.parse(node.path("address").asString()).port();
+            int port = URI.create("//" + node.path("address").asString()).getPort();
             try (Connection connection = clusters.installation().connect(port, "postgres")) {
                 count += Integer.parseInt(BlueGreen.run(
                         connection,

@@ -103,7 +103,7 @@ public final class SlotAudit {
         }
     }
 
-    /** An upgrade uses only slots on the primary, and never returns to those of a former one. */
+    /** An upgrade uses only the slots of the primary and their synchronized copies, and never those of a former primary. */
     private static boolean isDisposable(String slot) {
         return slot.startsWith(UpgradeNames.SLOT_PREFIX);
     }
