@@ -11,6 +11,7 @@ import dev.holdfast.api.upgrade.UpgradeTask;
 import dev.holdfast.api.upgrade.UpgradeTaskStatus;
 import dev.holdfast.api.upgrade.UpgradeTaskStatus.State;
 import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.testing.NormalizedDump;
 import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -13,6 +13,7 @@ import dev.holdfast.api.upgrade.UpgradeTaskStatus;
 import dev.holdfast.api.upgrade.UpgradeTaskStatus.State;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.secret.Secret;
+import dev.holdfast.testing.NormalizedDump;
 import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -268,7 +269,7 @@ final class UpgradeUnderTest implements AutoCloseable {
 
     /** Returns the server's roles, definitions and rows, as described by {@link NormalizedDump#of}. */
     List<String> dump(AgentUnderTest agent) throws IOException, InterruptedException {
-        return NormalizedDump.of(targetBinDir, agent, directory);
+        return NormalizedDump.of(targetBinDir, agent.port, AgentUnderTest.USER, AgentUnderTest.PASSWORD, directory);
     }
 
     /** Asserts that {@code pg_dumpall} finds no difference. Sequences are equal only right after the listeners moved. */

@@ -53,9 +53,16 @@ public final class BlueGreen implements AutoCloseable {
      * @param pgbackrest empty for clusters without backups
      */
     public void start(Path blueBinDir, Path greenBinDir, Optional<Path> pgbackrest) throws Exception {
-        Map<String, Object> common = new HashMap<>(Map.of(
-                "parameters", Map.of("wal_level", "logical", "max_prepared_transactions", "2"),
-                "roles", Map.of(ROLE, Map.of("password", PASSWORD))));
+        start(blueBinDir, greenBinDir, pgbackrest, Map.of());
+    }
+
+    /** The same, with these additional parameters on both clusters. */
+    void start(Path blueBinDir, Path greenBinDir, Optional<Path> pgbackrest, Map<String, String> more)
+            throws Exception {
+        Map<String, String> parameters = new HashMap<>(more);
+        parameters.putAll(Map.of("wal_level", "logical", "max_prepared_transactions", "2"));
+        Map<String, Object> common =
+                new HashMap<>(Map.of("parameters", parameters, "roles", Map.of(ROLE, Map.of("password", PASSWORD))));
         if (pgbackrest.isPresent()) {
             Path repository =
                     Files.createDirectory(directory.resolve("repository")).toAbsolutePath();

@@ -1,4 +1,4 @@
-package dev.holdfast.agent;
+package dev.holdfast.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Compares servers by the output of {@code pg_dumpall}, independently of the comparisons that an upgrade makes. */
-final class NormalizedDump {
+public final class NormalizedDump {
 
     private static final Pattern HOLDFAST_OBJECT = Pattern.compile("holdfast_(upgrade|agent)|ROLE holdfast\\b");
 
@@ -26,20 +26,23 @@ final class NormalizedDump {
      *
      * @param binDir the programs of the newest version that is compared
      * @param directory receives the output
+     * @throws IOException if {@code pg_dumpall} fails
+     * @throws InterruptedException if interrupted while it runs
      */
-    static List<String> of(Path binDir, AgentUnderTest agent, Path directory) throws IOException, InterruptedException {
-        Path output = directory.resolve(agent.node + ".sql");
-        Path errors = directory.resolve(agent.node + ".errors");
+    public static List<String> of(Path binDir, int port, String user, String password, Path directory)
+            throws IOException, InterruptedException {
+        Path output = directory.resolve("dump-" + port + ".sql");
+        Path errors = directory.resolve("dump-" + port + ".errors");
         ProcessBuilder builder = new ProcessBuilder(
                         binDir.resolve("pg_dumpall").toString(),
                         "--host=127.0.0.1",
-                        "--port=" + agent.port,
-                        "--username=" + AgentUnderTest.USER,
+                        "--port=" + port,
+                        "--username=" + user,
                         "--no-subscriptions",
                         "--encoding=UTF8")
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile());
-        builder.environment().put("PGPASSWORD", AgentUnderTest.PASSWORD);
+        builder.environment().put("PGPASSWORD", password);
         if (builder.start().waitFor() != 0) {
             throw new IOException("pg_dumpall failed: " + Files.readString(errors));
         }
@@ -75,7 +78,7 @@ final class NormalizedDump {
     }
 
     /** Fails with the entries that only one of the dumps has. */
-    static void assertEqual(List<String> expected, List<String> actual) {
+    public static void assertEqual(List<String> expected, List<String> actual) {
         List<String> differences = new ArrayList<>();
         expected.stream().filter(entry -> !actual.contains(entry)).forEach(entry -> differences.add("- " + entry));
         actual.stream().filter(entry -> !expected.contains(entry)).forEach(entry -> differences.add("+ " + entry));
