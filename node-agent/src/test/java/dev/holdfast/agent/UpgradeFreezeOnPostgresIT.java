@@ -91,6 +91,7 @@ class UpgradeFreezeOnPostgresIT {
     @Parameter
     int sourceVersion;
 
+    @SuppressWarnings("NullAway.Init") // JUnit calls start first.
     private UpgradeUnderTest upgrade;
 
     @BeforeParameterizedClassInvocation
