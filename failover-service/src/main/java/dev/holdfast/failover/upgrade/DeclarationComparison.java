@@ -1,10 +1,15 @@
 package dev.holdfast.failover.upgrade;
 
+import java.util.Objects;
+import dev.holdfast.model.postgres.ReplicationSlot;
+import java.util.Set;
+import java.util.TreeSet;
 import dev.holdfast.api.upgrade.ServerInventory;
 import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.failover.upgrade.Preflight.Side;
 import dev.holdfast.model.objects.DatabaseSpec;
 import dev.holdfast.model.policy.FailoverPolicy;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +35,9 @@ final class DeclarationComparison {
                     + "|bytea_output|extra_float_digits|xml(binary|option)|(session|local)_preload_libraries"
                     + "|(?!pg_stat_statements\\.|auto_explain\\.|pg_prewarm\\.).+\\..+");
 
+    /** {@code initdb} derives these from the locale, which is compared for each database. */
+    private static final Pattern FROM_LOCALE = Pattern.compile("datestyle|lc_.*|default_text_search_config");
+
     private final Side source;
     private final Side target;
     private final List<UpgradeObstacle> obstacles = new ArrayList<>();
@@ -53,14 +61,14 @@ final class DeclarationComparison {
         return List.copyOf(comparison.obstacles);
     }
 
-    /** Returns whether a parameter that either cluster sets explicitly must have the same value on both. */
-    static boolean mustBeEqual(String parameter) {
-        return BEHAVIOR.matcher(parameter).matches();
+    /** Returns whether the other cluster must have the same value as this entry of a configuration file. */
+    static boolean mustBeEqual(String name, ServerInventory.Parameter entry) {
+        return BEHAVIOR.matcher(name).matches() && (entry.declared() || !FROM_LOCALE.matcher(name).matches());
     }
 
     /** Returns whether an upgrade's hold sets the parameter, which can outlast the upgrade for a moment. */
     static boolean isSetByUpgrade(String parameter) {
-        return parameter.equals("sync_replication_slots") || parameter.equals("hot_standby_feedback");
+        return parameter.equals(ReplicationSlot.SYNCHRONIZATION_PARAMETER) || parameter.equals("hot_standby_feedback");
     }
 
     private void rejectIf(boolean condition, String type, String message) {
@@ -71,13 +79,15 @@ final class DeclarationComparison {
 
     /** The upgrade copies the roles of the serving cluster, and a different declaration would change them back. */
     private void compareRoles() {
-        target.spec()
-                .roles()
-                .forEach((name, role) -> rejectIf(
-                        !role.equals(source.spec().roles().get(name)),
-                        "roles",
-                        "Clusters %s and %s declare roles.%s differently. Declare it alike on both, with the current password."
-                                .formatted(source.id(), target.id(), name)));
+        Set<String> names = new TreeSet<>(source.spec().roles().keySet());
+        names.addAll(target.spec().roles().keySet());
+        for (String name : names) {
+            rejectIf(
+                    !Objects.equals(source.spec().roles().get(name), target.spec().roles().get(name)),
+                    "roles",
+                    "Clusters %s and %s must declare roles.%s alike, with the current password."
+                            .formatted(source.id(), target.id(), name));
+        }
         target.spec()
                 .databases()
                 .forEach((name, database) -> rejectIf(
@@ -104,10 +114,10 @@ final class DeclarationComparison {
     private void compareParameters() {
         List<String> different = Stream.of(source, target)
                 .flatMap(side -> side.server().parameters().entrySet().stream())
-                .filter(parameter -> parameter.getValue().declared())
+                .filter(parameter -> mustBeEqual(parameter.getKey(), parameter.getValue()))
                 .map(Map.Entry::getKey)
-                .filter(name -> mustBeEqual(name) && knows(source, name) && knows(target, name))
-                .filter(name -> !valueOf(source, name).equals(valueOf(target, name)))
+                .filter(name -> knows(source, name) && knows(target, name))
+                .filter(name -> !isEqual(name))
                 .distinct()
                 .sorted()
                 .toList();
@@ -116,6 +126,18 @@ final class DeclarationComparison {
                 "parameters",
                 "Clusters %s and %s have different values for the parameters %s, which applications would notice. Declare the same on both."
                         .formatted(source.id(), target.id(), different));
+    }
+
+    private boolean isEqual(String parameter) {
+        Optional<String> first = valueOf(source, parameter);
+        Optional<String> second = valueOf(target, parameter);
+        return parameter.equals("timezone") ? rulesOf(first).equals(rulesOf(second)) : first.equals(second);
+    }
+
+    /** Each build of {@code initdb} has its own name for the host's zone, such as {@code UTC} or {@code Etc/UTC}. */
+    private static Object rulesOf(Optional<String> timeZone) {
+        String name = timeZone.orElse("GMT");
+        return ZoneId.getAvailableZoneIds().contains(name) ? ZoneId.of(name).getRules() : name;
     }
 
     private static boolean knows(Side side, String parameter) {

@@ -265,7 +265,7 @@ final class Preflight {
             }
             if (!name.contains(".") && !target.server().knownParameters().contains(name)) {
                 removed.add(name);
-            } else if (!parameter.declared() || !DeclarationComparison.mustBeEqual(name)) {
+            } else if (!DeclarationComparison.mustBeEqual(name, parameter)) {
                 (parameter.declared() ? missing : different).add(name);
             }
         });

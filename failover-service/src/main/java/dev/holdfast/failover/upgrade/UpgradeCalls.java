@@ -113,6 +113,7 @@ final class UpgradeCalls {
         return replicate(step, task, step.id(), COPY_LIMITS, PolledStep::succeeded, PolledStep::failed);
     }
 
+    /** A failure that an operator can repair must not discard the copy. Every cutover repeats this task. */
     Optional<StepResult> awaitStandbys(OperationStep step) {
         UpgradeSnapshot snapshot = store.read();
         return waits(
@@ -120,7 +121,7 @@ final class UpgradeCalls {
                         snapshot,
                         snapshot.cluster(snapshot.upgrade().target()).flatMap(UpgradeSnapshot::unreadyReason))
                 ? Optional.empty()
-                : replicate(step, UpgradeTask.SYNCHRONIZE);
+                : replicate(step, UpgradeTask.SYNCHRONIZE, step.id(), COPY_LIMITS, PolledStep::succeeded, PolledStep::skipped);
     }
 
     /** Shows the reason as the step's progress. Returns false if there is none, or waiting cannot help any more. */

@@ -5,6 +5,8 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
@@ -391,6 +393,23 @@ class ParameterRolloutTest {
         runToCompletion();
 
         assertThat(history).contains("b restarts", "c restarts", "a has 200");
+    }
+
+    @Test
+    void synchronizesSlotsUntilAStandbyHasDroppedThoseOfAnUpgrade() {
+        declared = Map.of("sync_replication_slots", "on");
+        runToCompletion();
+        ReplicationSlot copy = new ReplicationSlot(
+                ReplicationSlot.UPGRADE_PREFIX + "0_5", ReplicationSlot.Kind.LOGICAL, true, true, false, false, 0, Optional.empty());
+
+        declared = Map.of();
+        failoverScenario.withNodeConditions(NodeConditions.NONE.withReplicationSlots(Optional.of(List.of(copy))), this::runToCompletion);
+        assertThat(server(B).written).containsKey("sync_replication_slots");
+        assertThat(server(A).written).isEmpty();
+
+        runToCompletion();
+        assertThat(server(B).written).isEmpty();
+        assertThat(stage()).isEqualTo(Stage.DONE);
     }
 
     @Test

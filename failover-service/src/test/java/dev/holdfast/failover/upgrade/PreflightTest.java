@@ -3,6 +3,7 @@ package dev.holdfast.failover.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.api.upgrade.ServerInventory;
@@ -39,7 +40,7 @@ class PreflightTest {
             List.of(SHOP),
             Set.of("shop"),
             Map.of("work_mem", new Parameter("64MB", true)),
-            Set.of("work_mem", "timezone"),
+            Set.of("work_mem", "timezone", "datestyle"),
             Map.of("postgis", "3.5"),
             List.of(),
             new Capacity(true, 3, 3, 2, 3 * GB),
@@ -110,18 +111,19 @@ class PreflightTest {
                         "removed parameter", ROLE, TARGET.withBuiltIns(Set.of("parameter jit")), "removed-features"),
                 argumentSet("other role", ROLE, TARGET.withRoles(Set.of("extra")), "roles"),
                 argumentSet("other password", ROLE.replace("SECRET", "SECRET2"), TARGET, "roles"),
-                argumentSet("other owner", "'databases': {'shop': {'owner': 'shop'}}", TARGET, "roles"),
+                argumentSet("other owner", ROLE + ", 'databases': {'shop': {'owner': 'shop'}}", TARGET, "roles"),
                 argumentSet(
                         "parameter",
                         ROLE,
                         TARGET.withParameters(Map.of("work_mem", new Parameter("4MB", false))),
                         "parameters"),
-                argumentSet("other hba", "'hba': ['host all all 10.0.0.0/8 scram-sha-256']", TARGET, "hba"),
-                argumentSet("role only on the target", "'roles': {'other': {}}", TARGET, "roles"),
+                argumentSet("other hba", ROLE + ", 'hba': ['host all all 10.0.0.0/8 scram-sha-256']", TARGET, "hba"),
+                argumentSet("role only on the target", ROLE.replace("{'shop'", "{'other': {}, 'shop'"), TARGET, "roles"),
+                argumentSet("role only on the source", "'roles': {}", TARGET, "roles"),
                 argumentSet("other time zone", ROLE, withParameter(TARGET, "timezone", "CET"), "parameters"),
                 argumentSet(
                         "parameter of an application", ROLE, withParameter(TARGET, "app.key", "SECRET"), "parameters"),
-                argumentSet("async", "'failover': {'durability': 'ASYNC'}", TARGET, "durability"));
+                argumentSet("async", ROLE + ", 'failover': {'durability': 'ASYNC'}", TARGET, "durability"));
     }
 
     private static ServerInventory withParameter(ServerInventory server, String name, String value) {
@@ -214,14 +216,23 @@ class PreflightTest {
                 new Parameter("1GB", true),
                 "old_snapshot_threshold",
                 new Parameter("1h", true),
-                "timezone",
-                new Parameter("CET", false)));
+                "datestyle",
+                new Parameter("iso, dmy", false)));
 
         Preflight.Result result = Preflight.check(side("db", ROLE, source), side("db18", ROLE, TARGET));
 
         assertThat(result.obstacles()).isEmpty();
         assertThat(String.join(" ", result.warnings()))
-                .contains("[timezone]", "no longer has the parameters [old_snapshot_threshold]");
+                .contains("[datestyle]", "no longer has the parameters [old_snapshot_threshold]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Etc/UTC, 0", "GMT, 0", "Europe/Berlin, 1"})
+    void comparesTheTimeZoneOfAnAdoptedServer(String zone, int obstacles) {
+        ServerInventory adopted = SOURCE.withParameters(Map.of("timezone", new Parameter(zone, false)));
+
+        assertThat(Preflight.check(side("db", ROLE, adopted), side("db18", ROLE, withParameter(TARGET, "timezone", "UTC"))).obstacles())
+                .hasSize(obstacles);
     }
 
     @Test

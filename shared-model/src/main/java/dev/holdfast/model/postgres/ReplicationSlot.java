@@ -32,6 +32,9 @@ public record ReplicationSlot(
     /** The first major version of PostgreSQL that has failover slots. */
     public static final int FIRST_VERSION_WITH_FAILOVER = 17;
 
+    /** The parameter that makes a standby synchronize failover slots. */
+    public static final String SYNCHRONIZATION_PARAMETER = "sync_replication_slots";
+
     /** The kinds of slots. */
     public enum Kind {
         /** A physical slot that an agent created for a standby. */

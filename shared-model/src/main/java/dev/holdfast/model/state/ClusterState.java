@@ -1,5 +1,6 @@
 package dev.holdfast.model.state;
 
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -122,7 +123,7 @@ public record ClusterState(
         public Map<String, String> effectiveParameters() {
             Map<String, String> parameters = new TreeMap<>(cluster.spec().effectiveParameters());
             if (Hold.find(holds(), Hold.Type.SYNCHRONIZE_SLOTS).isPresent()) {
-                parameters.putIfAbsent("sync_replication_slots", "on");
+                parameters.putIfAbsent(ReplicationSlot.SYNCHRONIZATION_PARAMETER, "on");
             }
             return parameters;
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.promotion.reconfiguration;
 
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
@@ -388,7 +389,20 @@ public record ParameterRollout(FailoverConditions conditions) {
                 target.put(name, Long.toString(effective));
             }
         }
+        if (!node.equals(conditions.primary()) && hasSynchronizedSlotOfUpgrade(node)) {
+            target.putIfAbsent(ReplicationSlot.SYNCHRONIZATION_PARAMETER, "on");
+        }
         return withArchivingStopped(node, target);
+    }
+
+    /**
+     * Only slot synchronization can drop a standby's copy of a slot, and it sleeps for up to 30 s (PostgreSQL 18.6). It must
+     * therefore outlast the upgrade for which it was turned on.
+     */
+    private boolean hasSynchronizedSlotOfUpgrade(NodeId standby) {
+        return conditions.latestReport(standby).flatMap(report -> report.conditions().replicationSlots()).stream()
+                .flatMap(List::stream)
+                .anyMatch(slot -> slot.synced() && slot.name().startsWith(ReplicationSlot.UPGRADE_PREFIX));
     }
 
     /**
