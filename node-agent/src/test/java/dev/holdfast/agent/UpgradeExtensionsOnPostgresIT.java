@@ -127,7 +127,8 @@ class UpgradeExtensionsOnPostgresIT {
             upgrade.copy();
             upgrade.cutOver();
 
-            assertThat(Double.parseDouble(sql(upgrade.target(), "search", recall))).isGreaterThan(0.8);
+            assertThat(Double.parseDouble(sql(upgrade.target(), "search", recall)))
+                    .isGreaterThan(0.8);
         }
     }
 

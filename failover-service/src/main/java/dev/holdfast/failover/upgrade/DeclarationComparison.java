@@ -1,19 +1,19 @@
 package dev.holdfast.failover.upgrade;
 
-import java.util.Objects;
-import dev.holdfast.model.postgres.ReplicationSlot;
-import java.util.Set;
-import java.util.TreeSet;
 import dev.holdfast.api.upgrade.ServerInventory;
 import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.failover.upgrade.Preflight.Side;
 import dev.holdfast.model.objects.DatabaseSpec;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -63,7 +63,8 @@ final class DeclarationComparison {
 
     /** Returns whether the other cluster must have the same value as this entry of a configuration file. */
     static boolean mustBeEqual(String name, ServerInventory.Parameter entry) {
-        return BEHAVIOR.matcher(name).matches() && (entry.declared() || !FROM_LOCALE.matcher(name).matches());
+        return BEHAVIOR.matcher(name).matches()
+                && (entry.declared() || !FROM_LOCALE.matcher(name).matches());
     }
 
     /** Returns whether an upgrade's hold sets the parameter, which can outlast the upgrade for a moment. */
@@ -83,7 +84,9 @@ final class DeclarationComparison {
         names.addAll(target.spec().roles().keySet());
         for (String name : names) {
             rejectIf(
-                    !Objects.equals(source.spec().roles().get(name), target.spec().roles().get(name)),
+                    !Objects.equals(
+                            source.spec().roles().get(name),
+                            target.spec().roles().get(name)),
                     "roles",
                     "Clusters %s and %s must declare roles.%s alike, with the current password."
                             .formatted(source.id(), target.id(), name));

@@ -121,7 +121,13 @@ final class UpgradeCalls {
                         snapshot,
                         snapshot.cluster(snapshot.upgrade().target()).flatMap(UpgradeSnapshot::unreadyReason))
                 ? Optional.empty()
-                : replicate(step, UpgradeTask.SYNCHRONIZE, step.id(), COPY_LIMITS, PolledStep::succeeded, PolledStep::skipped);
+                : replicate(
+                        step,
+                        UpgradeTask.SYNCHRONIZE,
+                        step.id(),
+                        COPY_LIMITS,
+                        PolledStep::succeeded,
+                        PolledStep::skipped);
     }
 
     /** Shows the reason as the step's progress. Returns false if there is none, or waiting cannot help any more. */

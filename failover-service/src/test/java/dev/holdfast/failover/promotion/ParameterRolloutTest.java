@@ -5,8 +5,6 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.postgres.NodeConditions;
-import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
@@ -16,7 +14,9 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.NodeParameters;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.MaintenanceTasks;
@@ -400,10 +400,18 @@ class ParameterRolloutTest {
         declared = Map.of("sync_replication_slots", "on");
         runToCompletion();
         ReplicationSlot copy = new ReplicationSlot(
-                ReplicationSlot.UPGRADE_PREFIX + "0_5", ReplicationSlot.Kind.LOGICAL, true, true, false, false, 0, Optional.empty());
+                ReplicationSlot.UPGRADE_PREFIX + "0_5",
+                ReplicationSlot.Kind.LOGICAL,
+                true,
+                true,
+                false,
+                false,
+                0,
+                Optional.empty());
 
         declared = Map.of();
-        failoverScenario.withNodeConditions(NodeConditions.NONE.withReplicationSlots(Optional.of(List.of(copy))), this::runToCompletion);
+        failoverScenario.withNodeConditions(
+                NodeConditions.NONE.withReplicationSlots(Optional.of(List.of(copy))), this::runToCompletion);
         assertThat(server(B).written).containsKey("sync_replication_slots");
         assertThat(server(A).written).isEmpty();
 

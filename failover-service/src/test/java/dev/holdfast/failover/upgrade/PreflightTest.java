@@ -3,7 +3,6 @@ package dev.holdfast.failover.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.api.upgrade.ServerInventory;
@@ -24,6 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -118,7 +118,8 @@ class PreflightTest {
                         TARGET.withParameters(Map.of("work_mem", new Parameter("4MB", false))),
                         "parameters"),
                 argumentSet("other hba", ROLE + ", 'hba': ['host all all 10.0.0.0/8 scram-sha-256']", TARGET, "hba"),
-                argumentSet("role only on the target", ROLE.replace("{'shop'", "{'other': {}, 'shop'"), TARGET, "roles"),
+                argumentSet(
+                        "role only on the target", ROLE.replace("{'shop'", "{'other': {}, 'shop'"), TARGET, "roles"),
                 argumentSet("role only on the source", "'roles': {}", TARGET, "roles"),
                 argumentSet("other time zone", ROLE, withParameter(TARGET, "timezone", "CET"), "parameters"),
                 argumentSet(
@@ -231,7 +232,9 @@ class PreflightTest {
     void comparesTheTimeZoneOfAnAdoptedServer(String zone, int obstacles) {
         ServerInventory adopted = SOURCE.withParameters(Map.of("timezone", new Parameter(zone, false)));
 
-        assertThat(Preflight.check(side("db", ROLE, adopted), side("db18", ROLE, withParameter(TARGET, "timezone", "UTC"))).obstacles())
+        assertThat(Preflight.check(
+                                side("db", ROLE, adopted), side("db18", ROLE, withParameter(TARGET, "timezone", "UTC")))
+                        .obstacles())
                 .hasSize(obstacles);
     }
 

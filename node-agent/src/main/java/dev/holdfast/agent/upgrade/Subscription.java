@@ -3,16 +3,16 @@ package dev.holdfast.agent.upgrade;
 import static dev.holdfast.agent.postgres.UpgradeNames.NAME;
 import static dev.holdfast.agent.postgres.UpgradeNames.SLOT_PREFIX;
 
-import java.util.Optional;
-import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.agent.postgres.LibpqQuoting;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.agent.postgres.process.ServerLog;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** The logical replication of one database from the other cluster to this one. */
@@ -93,7 +93,8 @@ final class Subscription {
     /** Connects the subscription to the publisher's current primary, which must have the slot. */
     private void reconnect() throws SQLException, PostgresException {
         String conninfo = conninfo();
-        if (!local.value("SELECT subconninfo FROM pg_subscription WHERE oid = " + OWN).equals(Optional.of(conninfo))) {
+        if (!local.value("SELECT subconninfo FROM pg_subscription WHERE oid = " + OWN)
+                .equals(Optional.of(conninfo))) {
             local.execute("ALTER SUBSCRIPTION " + NAME + " CONNECTION " + local.literal(conninfo));
         }
     }

@@ -1,12 +1,12 @@
 package dev.holdfast.model.state;
 
-import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.Hold;

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.promotion.reconfiguration;
 
-import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
@@ -11,6 +10,7 @@ import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.NodeParameters;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Hold;
@@ -400,7 +400,10 @@ public record ParameterRollout(FailoverConditions conditions) {
      * therefore outlast the upgrade for which it was turned on.
      */
     private boolean hasSynchronizedSlotOfUpgrade(NodeId standby) {
-        return conditions.latestReport(standby).flatMap(report -> report.conditions().replicationSlots()).stream()
+        return conditions
+                .latestReport(standby)
+                .flatMap(report -> report.conditions().replicationSlots())
+                .stream()
                 .flatMap(List::stream)
                 .anyMatch(slot -> slot.synced() && slot.name().startsWith(ReplicationSlot.UPGRADE_PREFIX));
     }
