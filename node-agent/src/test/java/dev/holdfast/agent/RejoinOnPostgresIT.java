@@ -225,6 +225,22 @@ class RejoinOnPostgresIT {
     }
 
     @Test
+    void movesArchiveBacklogAndCopiesOnlyRecentWal() throws Exception {
+        AgentUnderTest a = create(archiving(agent("db-1")));
+        AgentUnderTest b = join(agent("db-2"), a);
+        Path closed = Files.createFile(archive.resolve("closed"));
+        List<String> waiting = writeSegments(a, 6);
+        switchOver(a, b);
+
+        run(a, b.followAction());
+
+        assertThat(hasSegment(a, waiting.getFirst())).isFalse();
+        assertThat(hasSegment(a, waiting.getLast())).isTrue();
+        Files.delete(closed);
+        awaitArchived(waiting);
+    }
+
+    @Test
     void movesUnarchivedWalIfCopyDoesNotFit() throws Exception {
         TestPostgresBinaries.requireRoot();
         Path volume = mount("db-1", "400m");
@@ -304,6 +320,34 @@ class RejoinOnPostgresIT {
             return !hasSegment(b, first);
         });
         assertThat(b.report().slots()).containsExactly(SlotName.of(a.node));
+    }
+
+    @Test
+    void standbyRetainsWalForPrimaryOnlyFromLastCommonCheckpoint() throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        String redo = "SELECT redo_lsn FROM pg_control_checkpoint()";
+        String slot = "SELECT max(restart_lsn) FROM pg_replication_slots";
+        String first = writeSegments(a, 2).getFirst();
+        a.sql("CHECKPOINT");
+        String common = a.sql(redo);
+
+        await().untilAsserted(() -> assertThat(b.sql(slot)).isEqualTo(common));
+        b.sql("CHECKPOINT");
+        assertThat(hasSegment(b, first)).isFalse();
+
+        writeSegments(a, 1);
+        awaitReplay(b, a);
+        b.sql("SELECT pg_wal_replay_pause()");
+        await().until(() -> b.sql("SELECT pg_get_wal_replay_pause_state()").equals("paused"));
+        a.sql("CHECKPOINT");
+        // Each pass of the agent drops stray slots, so the second drop shows that a whole pass has run.
+        for (int pass = 0; pass < 2; pass++) {
+            String stray = "holdfast_stray_" + pass;
+            b.sql("SELECT pg_create_physical_replication_slot('" + stray + "')");
+            await().until(() -> b.sql("SELECT count(*) FROM pg_replication_slots").equals("1"));
+        }
+        assertThat(b.sql(slot)).isEqualTo(common);
     }
 
     /** The archive also has WAL that the first primary wrote after the fork, and a timeline that was abandoned. */

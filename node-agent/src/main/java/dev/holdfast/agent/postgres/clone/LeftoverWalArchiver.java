@@ -107,7 +107,7 @@ public final class LeftoverWalArchiver {
             return;
         }
         try {
-            saver.copyOrMove(files);
+            saver.moveOrCopy(files);
         } catch (PostgresException e) {
             Pass pass = new Pass(Long.MAX_VALUE, Optional.of(readSetting("archive_command")));
             for (String file : waitingFiles(data)) {

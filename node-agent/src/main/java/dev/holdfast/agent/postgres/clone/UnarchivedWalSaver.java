@@ -6,6 +6,7 @@ import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.BackupLabel;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
@@ -13,9 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +37,9 @@ final class UnarchivedWalSaver {
 
     /** A standby needs room for the first segments that it receives. */
     private static final long RESERVED_BYTES = 32L << 20;
+
+    /** This much WAL before the redo LSN stays in place, for a lagging standby or a rewind to a slightly earlier point. */
+    private static final long RECENT_BYTES = 64L << 20;
 
     private final LocalServer local;
     private final PostgresBinaries binaries;
@@ -52,23 +60,45 @@ final class UnarchivedWalSaver {
     }
 
     /**
-     * Like {@link #copy}, for a stopped server. If the copies do not fit, the segments that recovery does not need are
-     * moved instead, which needs no space on the same file system.
+     * Like {@link #copy}, for a stopped server. Older segments that recovery does not need are moved instead, which takes
+     * neither space nor time. They are copied only if they cannot be moved, as when {@code pg_wal} is another file system.
      */
-    void copyOrMove(List<String> files) throws PostgresException, InterruptedException {
-        try {
-            copy(files);
-        } catch (PostgresException e) {
-            Lsn redo = ControlFile.readCheckpoint(local.dataDirectory().path()).redo();
-            List<String> movable = files.stream()
-                    .filter(file -> WalDirectory.isSegmentBefore(file, redo, size(file)))
-                    .toList();
-            if (movable.isEmpty()) {
-                throw e;
+    void moveOrCopy(List<String> files) throws PostgresException, InterruptedException {
+        Path data = local.dataDirectory().path();
+        Optional<BackupLabel> label = BackupLabel.read(data);
+        Lsn redo = label.isPresent()
+                ? label.get().start()
+                : ControlFile.readCheckpoint(data).redo();
+        Lsn recent = new Lsn(Math.max(0, redo.value() - RECENT_BYTES));
+        // If the copies of the recent segments do not fit, these are moved too.
+        Iterator<List<String>> attempts = Stream.of(recent, redo, Lsn.ZERO)
+                .map(limit -> segmentsBefore(files, limit))
+                .distinct()
+                .toList()
+                .iterator();
+        while (true) {
+            List<String> moved = attempts.next();
+            Set<String> excluded = Set.copyOf(moved);
+            try {
+                save(files.stream().filter(file -> !excluded.contains(file)).toList(), moved);
+                return;
+            } catch (PostgresException e) {
+                if (!attempts.hasNext()) {
+                    throw e;
+                }
+                log.warn(
+                        "Cannot save {} unarchived WAL files by moving {} of them: {}",
+                        files.size(),
+                        moved.size(),
+                        e.getMessage());
             }
-            log.warn("Moving unarchived WAL out of pg_wal, because it cannot be copied: {}", e.getMessage());
-            save(files.stream().filter(file -> !movable.contains(file)).toList(), movable);
         }
+    }
+
+    private List<String> segmentsBefore(List<String> files, Lsn limit) {
+        return files.stream()
+                .filter(file -> WalDirectory.isSegmentBefore(file, limit, size(file)))
+                .toList();
     }
 
     /** A file is moved by a link, so that it stays in place until the retained directory is durable. */

@@ -117,18 +117,20 @@ public final class StandbySlots {
     /** Creates, advances and drops this standby's slots, so that they match the primary's. */
     private void copy(NodeId primary, Endpoint upstream) throws PostgresException {
         Map<String, String> wanted = new HashMap<>();
+        String replayed = local.queryValue("SELECT coalesce(pg_last_wal_replay_lsn(), '0/0')")
+                .orElseThrow();
+        String query = PRIMARY_SLOTS + " UNION ALL " + replayedCheckpointQuery(primary, Lsn.parse(replayed));
         local
                 .clientFor(upstream)
-                .withConnection(
-                        local.timeouts().call(), connection -> PostgresClient.queryStrings(connection, PRIMARY_SLOTS))
+                .withConnection(local.timeouts().call(), connection -> PostgresClient.queryStrings(connection, query))
                 .stream()
                 .map(row -> row.split(" ", 2))
                 .forEach(fields -> wanted.put(fields[0], fields[1]));
         if (wanted.remove(SlotName.of(local.settings().node())) == null) {
             return; // The upstream is a standby, or this node has left the cluster.
         }
-        // A former primary replays from the last common checkpoint, which this standby retains in any case.
-        wanted.put(
+        // A standby that has not replayed the primary's last checkpoint retains the WAL since its own restartpoint.
+        wanted.putIfAbsent(
                 SlotName.of(primary),
                 local.queryValue("SELECT redo_lsn FROM pg_control_checkpoint()").orElseThrow());
         for (String name : local.observe().slots()) {
@@ -140,6 +142,15 @@ public final class StandbySlots {
             local.createSlot(local.sqlClient(), slot.getKey());
             local.queryValue(ADVANCE, slot.getValue(), slot.getKey());
         }
+    }
+
+    /**
+     * Selects the position of the slot for the primary itself, which replays from the last common checkpoint after a
+     * rewind. The standby's own restartpoint would be one cycle old when the next one removes WAL.
+     */
+    private static String replayedCheckpointQuery(NodeId primary, Lsn replayed) {
+        return "SELECT '%s ' || redo_lsn FROM pg_control_checkpoint() WHERE checkpoint_lsn < '%s'"
+                .formatted(SlotName.of(primary), replayed);
     }
 
     /**
