@@ -655,11 +655,15 @@ final class PgBackRestRepository implements Repository {
             long kept = LongStream.range(first, first + perDirectory)
                     .filter(segment -> plan.keepsWal(timeline, segment))
                     .count();
-            if (kept == 0) {
+            if (kept == perDirectory) {
+                continue;
+            }
+            List<String> files =
+                    query("repo-ls", "--sort=asc", directory).lines().toList();
+            if (kept == 0 && files.stream().noneMatch(WalFiles::isPermanent)) {
                 remove(directory);
-            } else if (kept < perDirectory) {
-                for (String name :
-                        query("repo-ls", "--sort=asc", directory).lines().toList()) {
+            } else {
+                for (String name : files) {
                     if (WalFiles.isExpired(name, plan, segmentSize)) {
                         remove(directory + "/" + name);
                     }

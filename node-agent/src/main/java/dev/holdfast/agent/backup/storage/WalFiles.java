@@ -38,7 +38,7 @@ public final class WalFiles {
 
     private WalFiles() {}
 
-    /** Returns the name of the empty file that records the use. Retention deletes it together with its last segment. */
+    /** Returns the name of the empty file that records the use. */
     public static String tablespaceMark(TablespaceUse use, boolean seenByStandby, long segmentSize) {
         return String.format(
                 Locale.ROOT,
@@ -122,10 +122,20 @@ public final class WalFiles {
         ranges.add(new WalRange(timeline, first, number, archivedAt));
     }
 
-    /** Returns whether the file belongs to a segment that the plan does not keep. A timeline history file never does. */
+    /** Returns whether the file belongs to a segment that the plan does not keep, and is not {@link #isPermanent}. */
     static boolean isExpired(String name, RetentionPlan plan, long segmentSize) {
         return name.matches("[0-9A-F]{24}([.-].*)?")
+                && !isPermanent(name)
                 && !plan.keepsWal(WalDirectory.timelineOf(name), segmentNumber(name, segmentSize));
+    }
+
+    /**
+     * Returns whether the file is a primary's mark of a tablespace, which outlives its segment. It overrides the wider
+     * mark of a standby, which may belong to a later segment, or may not have been written yet.
+     */
+    static boolean isPermanent(String name) {
+        Matcher mark = TABLESPACE_MARK.matcher(name);
+        return mark.matches() && mark.group(5) == null;
     }
 
     static Timeline timeline(String fileName, String content) throws PostgresException {
