@@ -149,7 +149,8 @@ final class Recovery {
             new SettingOverrides(new DataDirectory(server.data(), server.data())).removeRecoverySettings();
             Files.move(autoConfiguration, server.directory().resolve(SettingOverrides.FILE));
         }
-        long firstNewTransaction = ControlFile.readNextTransactionId(server.data());
+        // The type xid has only the lower 32 bits.
+        long firstNewTransaction = ControlFile.readCheckpoint(server.data()).nextTransactionId() & 0xFFFF_FFFFL;
         Optional<SegmentScan.Commit> stop = findStop(plan, target, skews);
         RecoveryPlan needed = target.time().isPresent()
                 ? plan.endingAt(stop.map(SegmentScan.Commit::end).orElse(Lsn.ZERO))

@@ -5,8 +5,10 @@ import dev.holdfast.agent.postgres.wal.SegmentScan;
 import dev.holdfast.agent.postgres.wal.SegmentScan.Commit;
 import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.RecoveryPlan;
+import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * removes the files before it commits.
  *
  * <p>Bisection needs rising timestamps, so the result is checked against the measured skew of the primary's clock, and
- * against the order of the commits. Reading all WAL could take longer than the recovery. Unless a skew is known, only
- * the nearby segments are read, and more distant ones at doubling intervals.
+ * against the order of the commits. Reading all WAL could take longer than the recovery. Therefore, only the nearby
+ * segments and those that a known skew can have misdated are read, and more distant ones at doubling intervals.
  */
 final class StopPoint {
 
@@ -88,7 +91,7 @@ final class StopPoint {
                 search.requireSameStop(result.stop(), skew);
             }
         }
-        search.requireOrder(result.stop(), now, skews.isEmpty() ? NEARBY_SEGMENTS : Long.MAX_VALUE);
+        search.requireOrder(result.stop(), now, skews);
         if (!result.isComplete()) {
             throw new PostgresException(
                     "The archive has no commit after " + time + ", so it may lack commits up to that"
@@ -134,17 +137,20 @@ final class StopPoint {
         }
     }
 
-    private void requireOrder(Optional<Commit> stop, Instant now, long nearby)
+    private void requireOrder(Optional<Commit> stop, Instant now, List<ClockSkewPeriod> skews)
             throws IOException, PostgresException, InterruptedException {
         NavigableSet<Long> segments = new TreeSet<>(scans.keySet());
-        addSamples(segments, positionOf(stop), nearby);
+        addSamples(segments, positionOf(stop));
+        for (ClockSkewPeriod skew : skews) {
+            addSkewedSegments(segments, skew);
+        }
         CommitOrder order = readOrder(new CommitOrder(time, stop, now), segments);
         if (order.conflict().isEmpty()) {
             return;
         }
         CommitOrder.Conflict conflict = order.conflict().get();
         // The clock may have been corrected, and have passed the target again, in segments that were skipped.
-        if (addSamples(segments, conflict.position(), nearby)) {
+        if (addSamples(segments, conflict.position())) {
             order = readOrder(new CommitOrder(time, stop, now), segments);
         }
         Optional<Long> crossing =
@@ -155,13 +161,36 @@ final class StopPoint {
         throw new AmbiguousTimeException(plan, time, conflict.description(), order.choices());
     }
 
+    /**
+     * Adds the segments with the commits that the skew can have dated on the other side of the time: those of the period
+     * that are within the offset of the time. Their timestamps are wrong by the offset, so the bounds are widened by it.
+     */
+    private void addSkewedSegments(NavigableSet<Long> segments, ClockSkewPeriod skew)
+            throws IOException, InterruptedException {
+        Duration error = skew.offset().abs().plus(ClockSkew.TOLERANCE);
+        Instant earliest = time.minus(error);
+        Instant latest = time.plus(error);
+        Instant from = skew.from().isAfter(earliest) ? skew.from() : earliest;
+        Instant until = skew.until().filter(latest::isAfter).orElse(latest);
+        long first = firstSegmentAfter(from.minus(error));
+        long last = firstSegmentAfter(until.plus(error));
+        LongStream.rangeClosed(first, last).forEach(segments::add);
+    }
+
+    /** Returns the first segment with a commit after the limit, or the last segment if there is none. */
+    private long firstSegmentAfter(Instant limit) throws IOException, InterruptedException {
+        return new StopPoint(plan, limit, scanner)
+                .findLaterCommit(firstSegment, plan.lastSegment())
+                .orElse(plan.lastSegment());
+    }
+
     /** Adds the segments around the position, and the first and last one. Returns whether any was new. */
-    private boolean addSamples(NavigableSet<Long> segments, Lsn position, long nearby) {
+    private boolean addSamples(NavigableSet<Long> segments, Lsn position) {
         long center = segmentOf(position);
         boolean isChanged = segments.addAll(List.of(firstSegment, plan.lastSegment()));
         for (long distance = 0;
                 center - distance >= firstSegment || center + distance <= plan.lastSegment();
-                distance = distance < nearby ? distance + 1 : 2 * distance) {
+                distance = distance < NEARBY_SEGMENTS ? distance + 1 : 2 * distance) {
             isChanged |= segments.addAll(List.of(
                     Math.max(firstSegment, center - distance), Math.min(plan.lastSegment(), center + distance)));
         }

@@ -98,16 +98,6 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
     }
 
     /**
-     * Returns the 32-bit ID of the first transaction that began after the last checkpoint.
-     *
-     * @throws IOException if {@code global/pg_control} is missing or unreadable
-     */
-    public static long readNextTransactionId(Path dataDirectory) throws IOException {
-        byte[] content = Files.readAllBytes(dataDirectory.resolve("global").resolve("pg_control"));
-        return ByteBuffer.wrap(content).order(ByteOrder.nativeOrder()).getLong(NEXT_XID_OFFSET) & 0xFFFF_FFFFL;
-    }
-
-    /**
      * Returns the limits on connections, prepared transactions and locks of the server that wrote the WAL, as far as it
      * has been replayed. The keys are parameter names.
      *

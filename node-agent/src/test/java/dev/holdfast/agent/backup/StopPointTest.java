@@ -14,8 +14,10 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,8 @@ class StopPointTest {
             {"label": "A", "type": "FULL", "startedAt": "1970-01-01T00:00:00Z", "completedAt": "1970-01-01T00:00:00Z",
              "timeline": 1, "startLsn": "0/28", "stopLsn": "0/100", "databaseBytes": 1, "repositoryBytes": 1,
              "dependsOn": []}""", Backup.class);
+
+    private final Set<Long> readSegments = new HashSet<>();
 
     @ParameterizedTest
     @CsvSource({
@@ -92,6 +96,20 @@ class StopPointTest {
                         refusal -> assertThat(choicesOf(refusal)).isEqualTo("1 4"));
     }
 
+    @Test
+    void readsEverySegmentOnlyWhereKnownSkewMatters() throws Exception {
+        ClockSkewPeriod skew =
+                new ClockSkewPeriod(new NodeId("db-1"), Instant.EPOCH, Optional.empty(), Duration.ofSeconds(1));
+        String later = "9".repeat(1000);
+
+        assertThat(find("15" + later, 3, skew)).isPresent();
+        assertThat(readSegments).hasSizeLessThan(50);
+
+        String withOutlier = "1" + "5".repeat(40) + "2" + "5".repeat(40) + later;
+        assertThat(find(withOutlier, 3)).as("samples miss the outlier").isPresent();
+        assertThatThrownBy(() -> find(withOutlier, 3, skew)).isInstanceOf(AmbiguousTimeException.class);
+    }
+
     private static String choicesOf(AmbiguousTimeException refusal) {
         return Pattern.compile("the commit dated 1970-01-01T00:00:0(\\d)")
                 .matcher(String.valueOf(refusal.getMessage()))
@@ -100,7 +118,7 @@ class StopPointTest {
                 .collect(Collectors.joining(" "));
     }
 
-    private static Optional<SegmentScan.Commit> find(String archive, int second, ClockSkewPeriod... skews)
+    private Optional<SegmentScan.Commit> find(String archive, int second, ClockSkewPeriod... skews)
             throws Exception {
         RecoveryPlan plan = new RecoveryPlan(
                 BACKUP, Timeline.withoutHistory(1), SIZE, 0, archive.length() - 1, Optional.empty(), Optional.empty());
@@ -119,6 +137,7 @@ class StopPointTest {
 
                     @Override
                     public List<SegmentScan.Commit> readCommits(long segment) throws PostgresException {
+                        readSegments.add(segment);
                         char content = archive.charAt(Math.toIntExact(segment));
                         if (content == 'x') {
                             throw new PostgresException("damaged");
