@@ -104,6 +104,27 @@ class UpgradeExtensionsOnPostgresIT {
         }
     }
 
+    @Test
+    void keepsWhatWasAddedToTheTableOfAnExtension() throws Exception {
+        String description = """
+                SELECT concat_ws(' ', relowner::regrole, to_regclass('by_authority'), has_table_privilege('reader', c.oid, 'UPDATE'),
+                    (SELECT count(*) FROM pg_trigger WHERE tgname = 'audit'))
+                FROM pg_class AS c WHERE relname = 'spatial_ref_sys'""";
+        try (UpgradeUnderTest upgrade = servers().start()) {
+            upgrade.source().sql("CREATE DATABASE maps");
+            sql(upgrade.source(), "maps", """
+                    CREATE EXTENSION postgis; CREATE ROLE app; CREATE ROLE reader;
+                    ALTER TABLE spatial_ref_sys OWNER TO app; GRANT UPDATE ON spatial_ref_sys TO reader;
+                    CREATE INDEX by_authority ON spatial_ref_sys (auth_name);
+                    CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+                    CREATE TRIGGER audit AFTER UPDATE ON spatial_ref_sys EXECUTE FUNCTION audit()""");
+
+            upgrade.copy();
+
+            assertThat(sql(upgrade.target(), "maps", description)).isEqualTo("app by_authority t 1");
+        }
+    }
+
     /** An IVFFlat index chooses its centers from the rows that exist when it is built. */
     @Test
     void keepsTheRecallOfAVectorIndex() throws Exception {
