@@ -180,6 +180,79 @@ class UpgradeCopyOnPostgresIT {
     }
 
     @Test
+    void keepsThePrivilegesThatADumpOmits() throws Exception {
+        onSource("""
+                REVOKE USAGE ON SCHEMA information_schema FROM PUBLIC; GRANT USAGE ON SCHEMA information_schema TO app;
+                REVOKE SELECT ON information_schema.tables FROM PUBLIC; GRANT SELECT (table_name) ON information_schema.tables TO app;
+                ALTER DEFAULT PRIVILEGES GRANT EXECUTE ON FUNCTIONS TO reader;
+                ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;
+                CREATE EXTENSION citext; REVOKE CONNECT ON DATABASE template1 FROM PUBLIC""");
+        try {
+            upgrade.copy();
+
+            assertThat(onTarget("""
+                    SELECT concat_ws(' ', has_schema_privilege('reader', 'information_schema', 'USAGE'),
+                        has_schema_privilege('app', 'information_schema', 'USAGE'),
+                        has_table_privilege('app', 'information_schema.tables', 'SELECT'),
+                        has_column_privilege('app', 'information_schema.tables', 'table_name', 'SELECT'),
+                        has_function_privilege('app', 'citext_hash(citext)', 'EXECUTE'),
+                        has_function_privilege('reader', 'citext_hash(citext)', 'EXECUTE'),
+                        has_database_privilege('app', 'template1', 'CONNECT'))""")).isEqualTo("f t f t f t f");
+            assertRefused(
+                    "GRANT SELECT ON information_schema.tables TO PUBLIC",
+                    "REVOKE SELECT ON information_schema.tables FROM PUBLIC",
+                    "view information_schema.tables (privileges)");
+        } finally {
+            onSource("GRANT CONNECT ON DATABASE template1 TO PUBLIC");
+        }
+    }
+
+    /** Version 0.1.0 used table synchronization, and neither copied these owners nor recorded the version differences. */
+    @Test
+    void continuesAnUpgradeThatTheFirstVersionStarted() throws Exception {
+        onSource(TWO_TABLES + "; SET ROLE app; CREATE EXTENSION citext");
+        upgrade.copy();
+        onTarget(BYPASS + """
+                UPDATE pg_extension SET extowner = 10; DELETE FROM holdfast_upgrade.local_state WHERE name = 'version differences';
+                ALTER SUBSCRIPTION holdfast_upgrade DISABLE""");
+        await().atMost(TIMEOUT).until(() -> onTarget("SELECT pid FROM pg_stat_subscription WHERE subname = 'holdfast_upgrade'"
+                + " AND subid IN (SELECT srsubid FROM pg_subscription_rel)").equals("null"));
+        onTarget(BYPASS + "DELETE FROM small; UPDATE pg_subscription_rel SET srsubstate = 'i' WHERE srrelid = 'small'::regclass");
+
+        await().atMost(TIMEOUT).until(() -> {
+            UpgradeTaskStatus status = upgrade.poll(UpgradeTask.COPY_DATA);
+            assertThat(status.state()).as(status.detail()).isEqualTo(State.RUNNING);
+            return status.detail().contains("remaining tables of database shop");
+        });
+        onTarget(BYPASS + "ALTER SUBSCRIPTION holdfast_upgrade ENABLE");
+        upgrade.run(UpgradeTask.COPY_DATA);
+
+        assertThat(onTarget("SELECT count(*) FROM small")).isEqualTo("2");
+        upgrade.cutOver();
+        upgrade.rollBack();
+    }
+
+    @Test
+    void survivesARepairBetweenRepeatedStatements() throws Exception {
+        String repeated = "ALTER TABLE small ALTER parent SET DEFAULT 1";
+        onSource(TWO_TABLES + "; " + repeated);
+        upgrade.copy();
+        onSource(repeated);
+        upgrade.run(UpgradeTask.SYNCHRONIZE);
+
+        onSource(BYPASS + "COMMENT ON TABLE small IS 'Repaired'");
+        onTarget(BYPASS + "COMMENT ON TABLE small IS 'Repaired'");
+
+        upgrade.run(UpgradeTask.MONITOR);
+        upgrade.run(UpgradeTask.SYNCHRONIZE);
+        onSource(repeated);
+        upgrade.cutOver();
+        onTarget(repeated);
+        onTarget(BYPASS + "ALTER TABLE small ALTER parent SET DEFAULT 2");
+        assertThat(upgrade.tryRun(UpgradeTask.MONITOR).state()).isEqualTo(State.INVALIDATED);
+    }
+
+    @Test
     void keepsTheAbsenceOfThePublicSchema() throws Exception {
         onSource("DROP SCHEMA public");
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.api.upgrade.InventoryRequest;
 import dev.holdfast.api.upgrade.ServerInventory;
 import dev.holdfast.api.upgrade.UpgradeAgentApi;
+import dev.holdfast.api.upgrade.UpgradeTask;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
@@ -108,7 +109,8 @@ class UpgradeExtensionsOnPostgresIT {
     void keepsWhatWasAddedToTheTableOfAnExtension() throws Exception {
         String description = """
                 SELECT concat_ws(' ', relowner::regrole, to_regclass('by_authority'), has_table_privilege('reader', c.oid, 'UPDATE'),
-                    (SELECT count(*) FROM pg_trigger WHERE tgname = 'audit'))
+                    (SELECT count(*) FROM pg_trigger WHERE tgname = 'audit'), relforcerowsecurity, relreplident,
+                    (SELECT count(*) FROM pg_constraint WHERE conrelid = c.oid AND contype IN ('p', 'u')))
                 FROM pg_class AS c WHERE relname = 'spatial_ref_sys'""";
         try (UpgradeUnderTest upgrade = servers().start()) {
             upgrade.source().sql("CREATE DATABASE maps");
@@ -117,11 +119,23 @@ class UpgradeExtensionsOnPostgresIT {
                     ALTER TABLE spatial_ref_sys OWNER TO app; GRANT UPDATE ON spatial_ref_sys TO reader;
                     CREATE INDEX by_authority ON spatial_ref_sys (auth_name);
                     CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
-                    CREATE TRIGGER audit AFTER UPDATE ON spatial_ref_sys EXECUTE FUNCTION audit()""");
+                    CREATE TRIGGER audit AFTER UPDATE ON spatial_ref_sys EXECUTE FUNCTION audit();
+                    ALTER TABLE spatial_ref_sys ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY, REPLICA IDENTITY FULL,
+                        DROP CONSTRAINT spatial_ref_sys_pkey, ADD CONSTRAINT renamed PRIMARY KEY (srid), ADD UNIQUE (srid, auth_name);
+                    CREATE POLICY one ON spatial_ref_sys TO reader, app USING (srid = 4326) WITH CHECK (srid > 0)""");
 
             upgrade.copy();
 
-            assertThat(sql(upgrade.target(), "maps", description)).isEqualTo("app by_authority t 1");
+            assertThat(sql(upgrade.target(), "maps", description)).isEqualTo("app by_authority t 1 t f 2");
+            assertThat(sql(upgrade.target(), "maps", "SET ROLE reader; SELECT count(*) FROM spatial_ref_sys")).isEqualTo("1");
+
+            // Not even an upgrade without a record of the version differences accepts these.
+            sql(upgrade.target(), "maps", """
+                    SET session_replication_role = replica; DROP POLICY one ON spatial_ref_sys;
+                    ALTER TABLE spatial_ref_sys DISABLE ROW LEVEL SECURITY, REPLICA IDENTITY DEFAULT;
+                    DELETE FROM holdfast_upgrade.local_state WHERE name = 'version differences'""");
+            assertThat(upgrade.tryRun(UpgradeTask.SYNCHRONIZE).detail())
+                    .contains("policy one on", "(row-level security)", "(replica identity)");
         }
     }
 

@@ -182,6 +182,32 @@ class UpgradeFreezeOnPostgresIT {
     }
 
     @Test
+    void rejectsSchemasThatTheTargetCannotRestore() throws Exception {
+        asApp(upgrade.source(), """
+                CREATE TYPE mood AS ENUM ('a'); CREATE DOMAIN moods AS mood[];
+                CREATE TABLE by_enum (m mood) PARTITION BY HASH (m); CREATE TABLE by_domain (m moods) PARTITION BY HASH (m);
+                CREATE TABLE by_expression (m mood) PARTITION BY HASH (coalesce(m, 'a'));
+                CREATE TABLE by_list (m mood) PARTITION BY LIST (m); CREATE TABLE by_id (id int, m mood) PARTITION BY HASH (id);
+                CREATE TABLE users (id int PRIMARY KEY, email text NOT NULL, nick text,
+                    name text NOT NULL CONSTRAINT users_name_not_null CHECK (name IS NOT NULL));
+                ALTER TABLE users ADD CONSTRAINT users_email_not_null CHECK (email IS NOT NULL) NOT VALID,
+                    ADD CONSTRAINT users_nick_not_null CHECK (nick IS NOT NULL) NOT VALID""");
+
+        assertThat(obstacles("hash-partitions"))
+                .contains("by_enum", "by_domain", "by_expression")
+                .doesNotContain("by_list", "by_id");
+        assertThat(obstacles("constraint-names"))
+                .contains("users_email_not_null on public.users")
+                .doesNotContain("users_nick", "users_name");
+
+        asApp(upgrade.source(), """
+                DROP TABLE by_enum, by_domain, by_expression;
+                ALTER TABLE users RENAME CONSTRAINT users_email_not_null TO users_email_check""");
+        assertThat(UpgradeUnderTest.inspect(upgrade.source()).obstacles()).isEmpty();
+        upgrade.copy();
+    }
+
+    @Test
     void findsFunctionsThatNeedASearchPath() throws Exception {
         asApp(upgrade.source(), """
                 CREATE EXTENSION citext; CREATE TABLE codes (code text PRIMARY KEY); CREATE TYPE mood AS ENUM ('a');

@@ -39,6 +39,9 @@ final class DefinitionComparison {
      * @param predefined whether PostgreSQL or an extension defines the object
      * @param attributes what every version stores alike
      * @param expressions what depends on the version
+     * @param privileges those of ordinary roles
+     * @param builtInPrivileges those of {@code PUBLIC} and the predefined roles
+     * @param initialPrivileges what these got from {@code initdb} or the extension's script
      */
     private record Definition(
             boolean predefined,
@@ -46,11 +49,26 @@ final class DefinitionComparison {
             String attributes,
             String expressions,
             String privileges,
+            String builtInPrivileges,
             String initialPrivileges,
-            String comment) {}
+            String comment,
+            String rowSecurity,
+            String replicaIdentity) {}
+
+    /** What can explain a difference. */
+    private enum Cause {
+        VERSIONS,
+        /** Version 0.1.0 did not copy the owners of extensions and their members. */
+        OWNER_NOT_COPIED,
+        NONE;
+
+        static Cause versionsIf(boolean condition) {
+            return condition ? VERSIONS : NONE;
+        }
+    }
 
     /** @param digest identifies the object, the property and both values, whichever cluster is serving */
-    private record Difference(String object, String property, boolean mayComeFromVersions, String digest) {}
+    private record Difference(String object, String property, Cause cause, String digest) {}
 
     private final TaskContext task;
     private final String database;
@@ -64,7 +82,7 @@ final class DefinitionComparison {
     void acceptVersionDifferences()
             throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
         String digests = differences().stream()
-                .filter(Difference::mayComeFromVersions)
+                .filter(difference -> difference.cause() == Cause.VERSIONS)
                 .map(Difference::digest)
                 .collect(Collectors.joining(" "));
         new Guards(task, task.local(database)).putState(ACCEPTED, digests);
@@ -81,7 +99,7 @@ final class DefinitionComparison {
         Set<String> found = new LinkedHashSet<>();
         for (Difference difference : differences()) {
             // An upgrade that version 0.1.0 began has no record.
-            if (recorded.isPresent() ? !accepted.contains(difference.digest()) : !difference.mayComeFromVersions()) {
+            if (recorded.isPresent() ? !accepted.contains(difference.digest()) : difference.cause() == Cause.NONE) {
                 found.add(difference.object().replaceAll("\"([a-z_][a-z0-9_]*)\"", "$1") + " (" + difference.property()
                         + ")");
             }
@@ -131,13 +149,13 @@ final class DefinitionComparison {
                             row.get(4),
                             row.get(5),
                             row.get(6),
-                            row.get(7)));
+                            row.get(7), row.get(8), row.get(9), row.get(10)));
         }
         return into;
     }
 
     private static Difference missing(String object, String where, Definition existing) {
-        return new Difference(object, where, existing.predefined(), digest(object, "", existing.privileges()));
+        return new Difference(object, where, Cause.versionsIf(existing.predefined()), digest(object, "", existing.privileges() + existing.builtInPrivileges()));
     }
 
     private static List<Difference> compare(String object, Definition serving, Definition subscriber) {
@@ -146,20 +164,23 @@ final class DefinitionComparison {
                 "owner " + serving.owner() + " on the serving cluster, " + subscriber.owner() + " on the subscriber";
         boolean hasOtherDefaults = !serving.initialPrivileges().equals(subscriber.initialPrivileges());
         return Stream.of(
-                        differ(object, "definition", predefined, serving.attributes(), subscriber.attributes()),
-                        differ(object, "definition", true, serving.expressions(), subscriber.expressions()),
-                        differ(object, owners, false, serving.owner(), subscriber.owner()),
-                        differ(object, "privileges", hasOtherDefaults, serving.privileges(), subscriber.privileges()),
-                        differ(object, "comment", predefined, serving.comment(), subscriber.comment()))
+differ(object, "definition", Cause.versionsIf(predefined), serving.attributes(), subscriber.attributes()),
+differ(object, "definition", Cause.VERSIONS, serving.expressions(), subscriber.expressions()),
+differ(object, "row-level security", Cause.NONE, serving.rowSecurity(), subscriber.rowSecurity()),
+differ(object, "replica identity", Cause.NONE, serving.replicaIdentity(), subscriber.replicaIdentity()),
+differ(object, owners, predefined ? Cause.OWNER_NOT_COPIED : Cause.NONE, serving.owner(), subscriber.owner()),
+differ(object, "privileges", Cause.NONE, serving.privileges(), subscriber.privileges()),
+differ(object, "privileges", Cause.versionsIf(hasOtherDefaults), serving.builtInPrivileges(), subscriber.builtInPrivileges()),
+differ(object, "comment", Cause.versionsIf(predefined), serving.comment(), subscriber.comment()))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     private static Optional<Difference> differ(
-            String object, String property, boolean mayComeFromVersions, String one, String other) {
+            String object, String property, Cause cause, String one, String other) {
         return one.equals(other)
                 ? Optional.empty()
-                : Optional.of(new Difference(object, property, mayComeFromVersions, digest(object, one, other)));
+                : Optional.of(new Difference(object, property, cause, digest(object, one, other)));
     }
 
     private static String digest(String object, String one, String other) {

@@ -79,6 +79,7 @@ final class Guards {
             WHERE datname = current_database() AND backend_type = 'pg_cron launcher'""";
 
     private static final String SCHEMA = "schema";
+    private static final String DEFINITIONS = "definitions";
     private static final String GENERATION = "generation";
 
     private final TaskContext task;
@@ -120,12 +121,35 @@ final class Guards {
         return session.value("SELECT to_regproc(?)", NAME + "." + name).isPresent();
     }
 
-    /** A statement that repeats a definition can change the fingerprint. The complete check is slower. */
+    /**
+     * A statement that repeats a definition can change the fingerprint. If the slower, complete check passes, the new
+     * fingerprint is recorded, because a later repair of an index or a comment fails that check.
+     */
     private boolean hasSameDefinitions() throws SQLException {
-        return session.value(FINGERPRINT).equals(state(SCHEMA))
-                || (hasFunction("has_same_definitions")
-                        && session.value("SELECT 1 WHERE holdfast_upgrade.has_same_definitions()")
-                                .isPresent());
+        Optional<String> fingerprint = session.value(FINGERPRINT);
+        if (fingerprint.equals(state(SCHEMA))) {
+            return true;
+        }
+        if (!hasFunction("has_same_definitions")
+                || session.value("SELECT 1 WHERE holdfast_upgrade.has_same_definitions()").isEmpty()) {
+            return false;
+        }
+        putState(SCHEMA, fingerprint.orElseThrow());
+        return true;
+    }
+
+    /**
+     * Makes repaired indexes and comments the expected ones, so that applications can repeat their DDL again. Call it
+     * when both clusters have equal definitions. Never accepts a change that the fingerprint covers.
+     */
+    void acceptRepairs() throws SQLException {
+        if (hasFunction(DEFINITIONS)) {
+            // The fingerprint is read last, so it includes every change that these definitions do.
+            Optional<String> definitions = session.value("SELECT holdfast_upgrade.definitions()");
+            if (!definitions.equals(state(DEFINITIONS)) && session.value(FINGERPRINT).equals(state(SCHEMA))) {
+                putState(DEFINITIONS, definitions.orElseThrow());
+            }
+        }
     }
 
     /** Records the current definitions as the expected ones, once the target has all its constraints. */

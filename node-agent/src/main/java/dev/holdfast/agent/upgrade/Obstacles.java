@@ -33,17 +33,39 @@ final class Obstacles {
     /** Matches the functions whose results are positions in the history of one server. */
     static final String SERVER_FUNCTIONS = "txid_current|pg_current_(xact_id|snapshot|wal_)";
 
-    /** Selects the columns that contain one of the types in the placeholder, also in domains, arrays and rows. */
-    private static final String COLUMNS_OF_TYPES = """
+    /** Defines {@code types} as those that the placeholder selects, and the domains, arrays and rows that contain them. */
+    private static final String WITH_TYPES = """
             WITH RECURSIVE parts (whole, part) AS MATERIALIZED (
                 SELECT oid, typbasetype FROM pg_type WHERE typbasetype <> 0
                 UNION ALL SELECT typarray, oid FROM pg_type WHERE typarray <> 0
                 UNION ALL SELECT unnest(ARRAY[rngtypid, rngmultitypid]), rngsubtype FROM pg_range
                 UNION ALL SELECT reltype, atttypid FROM pg_attribute JOIN pg_class AS c ON c.oid = attrelid WHERE attnum > 0 AND reltype <> 0),
-            types (type) AS (SELECT unnest('{%%s}'::regtype[])::oid UNION SELECT whole FROM types JOIN parts ON part = type)
+            types (type) AS (%s UNION SELECT whole FROM types JOIN parts ON part = type)
+            """;
+
+    /** Selects the columns that contain one of the types in the placeholder, also in domains, arrays and rows. */
+    private static final String COLUMNS_OF_TYPES = WITH_TYPES.formatted("SELECT unnest('{%s}'::regtype[])::oid") + """
             SELECT format('%%%%s.%%%%I', c.oid::regclass, attname), attrelid, attname FROM %s AS c JOIN pg_attribute ON attrelid = c.oid
                 LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
             WHERE relkind = 'r' AND attnum > 0 AND (atttypid IN (SELECT type FROM types) OR %%s)""".formatted(Catalog.USER_RELATIONS);
+
+    /** The hash of an enum value is that of its OID. Of an expression, the catalog has only the operator class. */
+    private static final String HASHED_ENUMS = WITH_TYPES.formatted("SELECT oid FROM pg_type WHERE typtype = 'e'") + """
+            SELECT partrelid::regclass FROM pg_partitioned_table JOIN %s AS c ON c.oid = partrelid
+            WHERE partstrat = 'h' AND (
+                EXISTS (SELECT FROM pg_attribute WHERE attrelid = partrelid AND attnum = ANY (partattrs) AND atttypid IN (SELECT type FROM types))
+                OR EXISTS (SELECT FROM pg_opclass WHERE oid = ANY (partclass) AND opcintype = 'anyenum'::regtype))""".formatted(Catalog.USER_RELATIONS);
+
+    /**
+     * Selects the constraints that are restored after their table, and have the name that PostgreSQL 18 has by then given
+     * to a NOT NULL constraint. It shortens the longer of the two parts until the name has 63 bytes.
+     */
+    private static final String NOT_NULL_NAMES = """
+            SELECT format('%%I on %%s', conname, conrelid::regclass)
+            FROM pg_constraint JOIN %s AS c ON c.oid = conrelid JOIN pg_attribute ON attrelid = conrelid
+            WHERE attnotnull AND attnum > 0 AND NOT (contype = 'c' AND convalidated) AND current_setting('server_version_num')::int < 180000
+                AND conname = format('%%s_%%s_not_null',
+                    left(relname, greatest(27, 53 - length(attname))), left(attname, greatest(26, 53 - length(relname))))""".formatted(Catalog.USER_RELATIONS);
 
     private static final Rule LARGE_OBJECTS = new Rule(
             "large-objects",
@@ -97,6 +119,16 @@ final class Obstacles {
                     "%s: unlogged, and therefore not replicated. Run ALTER TABLE ... SET LOGGED, which locks and rewrites the table, "
                             + OFFLINE),
             LARGE_OBJECTS,
+            new Rule(
+                    "hash-partitions",
+                    HASHED_ENUMS,
+                    "%s: partitioned by the hash of an enum, which differs between clusters, so rows would belong in"
+                            + " other partitions. Move the rows to a table that is partitioned by list or by another key, " + OFFLINE),
+            new Rule(
+                    "constraint-names",
+                    NOT_NULL_NAMES,
+                    "the constraints %s have the names that PostgreSQL 18 gives to NOT NULL constraints. Run ALTER TABLE"
+                            + " ... RENAME CONSTRAINT, which locks the table briefly"),
             new Rule(
                     "transaction-ids",
                     COLUMNS_OF_TYPES.formatted(

@@ -7,7 +7,6 @@ import dev.holdfast.agent.postgres.process.PostgresClient;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 
 /** Creates the source's databases and their schemas on the target, in the two parts of a {@link TableOfContents}. */
 final class SchemaCopy {
@@ -20,20 +19,6 @@ final class SchemaCopy {
     private static final String TERMINATE_EARLIER_RESTORE = """
             SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity
             WHERE datname = current_database() AND application_name = ? AND state = 'active' AND query ~ '^(CREATE|ALTER) '""";
-
-    /**
-     * Selects the names and definitions of the indexes and triggers on the tables of extensions, which {@code pg_dump}
-     * omits even if a user has added them. The triggers that call an extension's function are left to its script.
-     */
-    private static final String EXTENSION_TABLE_OBJECTS = """
-            WITH members AS (SELECT classid, objid FROM pg_depend WHERE deptype = 'e')
-            SELECT indexrelid::regclass::text, pg_get_indexdef(indexrelid) FROM pg_index JOIN pg_class AS i ON i.oid = indexrelid
-            WHERE (i.tableoid, indrelid) IN (SELECT * FROM members) AND indisvalid AND relkind = 'i' AND NOT relispartition
-                AND indexrelid NOT IN (SELECT conindid FROM pg_constraint WHERE contype <> 'f')
-            UNION ALL
-            SELECT tgname || ' on ' || tgrelid::regclass, pg_get_triggerdef(oid) FROM pg_trigger
-            WHERE ('pg_class'::regclass, tgrelid) IN (SELECT * FROM members) AND ('pg_proc'::regclass, tgfoid) NOT IN (SELECT * FROM members)
-                AND NOT tgisinternal AND tgparentid = 0 AND tgenabled = 'O'""";
 
     private final TaskContext task;
     private final PostgresBinaries binaries;
@@ -86,6 +71,8 @@ final class SchemaCopy {
             }
         }
         new ExtensionOwners(local, task.peer(database)).copy();
+        PredefinedPrivileges.copy(local, task.peer(database));
+        ExtensionTables.copyRowSecurity(local, task.peer(database));
         // pg_dump omits the triggers on the tables of extensions, and their rows come from the source too.
         guards.guardTables();
         guards.recordBaseline();
@@ -112,11 +99,6 @@ final class SchemaCopy {
                 archive.restore(entries, jobs);
             }
         }
-        Set<String> existing = Set.copyOf(task.local(database).values(EXTENSION_TABLE_OBJECTS));
-        for (List<String> object : task.peer(database).rows(EXTENSION_TABLE_OBJECTS)) {
-            if (!existing.contains(object.getFirst())) {
-                task.local(database).execute(object.getLast());
-            }
-        }
+        ExtensionTables.copyAdditions(task.local(database), task.peer(database));
     }
 }

@@ -21,6 +21,7 @@ final class Subscription {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final int LOG_LINES = 40;
+    private static final int MAX_WORKER_ERRORS = 5;
 
     private static final String OWN = """
             (SELECT oid FROM pg_subscription WHERE subname = 'holdfast_upgrade'
@@ -144,6 +145,35 @@ final class Subscription {
             throw new PostgresException("Some tables of database " + database + " are still being copied");
         }
         return lag;
+    }
+
+    /**
+     * Waits for the table synchronization with which version 0.1.0 copied the rows. Fails if its workers keep failing
+     * while no table is completed.
+     */
+    void awaitTables() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
+        long fewestPending = Long.MAX_VALUE;
+        long earlierErrors = 0;
+        while (true) {
+            List<String> row = local.rows("""
+                    SELECT count(*), (SELECT coalesce(sum(sync_error_count + apply_error_count), 0) FROM pg_stat_subscription_stats WHERE subid = %1$s)
+                    FROM pg_subscription_rel WHERE srsubid = %1$s AND srsubstate <> 'r'""".formatted(OWN)).getFirst();
+            long pending = Long.parseLong(row.get(0));
+            long errors = Long.parseLong(row.get(1));
+            if (pending == 0) {
+                return;
+            }
+            requireSlot();
+            reconnect();
+            if (pending < fewestPending) {
+                fewestPending = pending;
+                earlierErrors = errors;
+            } else if (errors - earlierErrors >= MAX_WORKER_ERRORS) {
+                throw new PostgresException("The copy of database " + database + " keeps failing. " + lastError());
+            }
+            task.report("Waiting for the remaining tables of database " + database + " to be copied.");
+            task.sleep(CHECK_INTERVAL);
+        }
     }
 
     /** Checks that the apply worker is connected. */

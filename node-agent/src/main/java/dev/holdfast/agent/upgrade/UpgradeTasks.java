@@ -139,6 +139,7 @@ final class UpgradeTasks {
             guards.requireSubscriber(database);
             Subscription subscription = new Subscription(task, database);
             if (subscription.exists()) {
+                subscription.awaitTables();
                 continue;
             }
             if (guards.state(ROWS_COPIED).isEmpty()) {
@@ -194,6 +195,8 @@ final class UpgradeTasks {
             if (differences.isPresent()) {
                 throw new PostgresException(differences.get());
             }
+            guards(database).acceptRepairs();
+            new Guards(task, task.peer(database)).acceptRepairs();
             // An application can refresh a view again while this cluster is refreshing it.
             int round = 0;
             do {

@@ -4,6 +4,7 @@
 -- "attributes" must be equal after a dump and a restore. "expressions" may differ then: each version prints expressions
 -- in its own way, parsing them again can move casts and parentheses, and pg_dump does not keep some details, such as the
 -- order of inherited columns. Rare kinds of objects are described by their catalog rows, which count as expressions too.
+-- Row-level security, the replica identity and the privileges of ordinary roles must be equal even in an extension.
 WITH input AS (SELECT ?::boolean AS has_maintain),
 members AS (SELECT objid FROM pg_depend WHERE deptype = 'e'),
 relations AS (SELECT tableoid, * FROM pg_class WHERE oid >= 16384 AND relpersistence <> 't' AND relnamespace <> 'pg_toast'::regnamespace),
@@ -21,7 +22,7 @@ objects (classid, objid, objsubid, parent, owner, acl, attributes, expressions) 
     FROM pg_namespace WHERE nspname !~ '^pg_|^information_schema$'
     UNION ALL
     SELECT c.tableoid, c.oid, 0, 0, relowner, coalesce(relacl, acldefault(CASE relkind WHEN 'S' THEN 's' ELSE 'r' END::"char", relowner)),
-        ROW(relkind, relpersistence, relreplident, relrowsecurity, relforcerowsecurity, reloftype::regtype,
+        ROW(relkind, relpersistence, reloftype::regtype,
             (SELECT amname FROM pg_am WHERE oid = relam), ARRAY(SELECT unnest(reloptions) ORDER BY 1),
             ARRAY(SELECT inhparent::regclass FROM pg_inherits WHERE inhrelid = c.oid ORDER BY inhseqno),
             seqstart, seqincrement, seqmin, seqmax, seqcache, seqcycle,
@@ -126,24 +127,39 @@ objects (classid, objid, objsubid, parent, owner, acl, attributes, expressions) 
     SELECT tableoid, oid, 0, 0, NULL, relacl, NULL, NULL FROM pg_class
     WHERE oid < 16384 AND relacl IS NOT NULL AND relnamespace = 'pg_catalog'::regnamespace
     UNION ALL
-    SELECT tableoid, oid, 0, 0, NULL, proacl, NULL, NULL FROM pg_proc WHERE oid < 16384 AND proacl IS NOT NULL),
+    SELECT tableoid, oid, 0, 0, NULL, relacl, NULL, NULL FROM pg_class
+    WHERE oid < 16384 AND relnamespace = to_regnamespace('information_schema')
+    UNION ALL
+    SELECT tableoid, oid, 0, 0, NULL, nspacl, NULL, NULL FROM pg_namespace WHERE nspname = 'information_schema'
+    UNION ALL
+    SELECT tableoid, oid, 0, 0, NULL, coalesce(proacl, acldefault('f', proowner)), NULL, NULL FROM pg_proc
+    WHERE oid < 16384 AND (proacl IS NOT NULL OR pronamespace = to_regnamespace('information_schema'))),
 described AS (
     SELECT o.*, type || ' ' || identity AS name, initprivs,
-        classid = 'pg_extension'::regclass OR objid < 16384 AND classid <> 'pg_namespace'::regclass
-            OR objid IN (SELECT * FROM members) OR parent IN (SELECT * FROM members) AS predefined
+        classid <> 'pg_policy'::regclass AND (classid = 'pg_extension'::regclass
+            OR objid < 16384 AND (classid <> 'pg_namespace'::regclass OR owner IS NULL)
+            OR objid IN (SELECT * FROM members) OR parent IN (SELECT * FROM members)) AS predefined,
+        (SELECT ROW(relrowsecurity, relforcerowsecurity)::text FROM pg_class AS c
+         WHERE (c.tableoid, c.oid, 0) = (classid, objid, o.objsubid)) AS row_security,
+        (SELECT ROW(relreplident, ARRAY(SELECT pg_get_indexdef(indexrelid, n, false) FROM pg_index, generate_series(1, indnkeyatts) AS n
+                WHERE indrelid = c.oid AND CASE relreplident WHEN 'd' THEN indisprimary ELSE indisreplident END ORDER BY n))::text
+         FROM pg_class AS c WHERE (c.tableoid, c.oid, 0) = (classid, objid, o.objsubid) AND objid >= 16384 AND relkind IN ('r', 'p')) AS replica_identity
     FROM objects AS o CROSS JOIN pg_identify_object(classid, objid, objsubid)
         LEFT JOIN pg_init_privs AS i ON (i.classoid, i.objoid, i.objsubid) = (classid, objid, o.objsubid)
     WHERE identity !~ 'holdfast_(upgrade|agent)' AND coalesce(schema, '') !~ '^"?pg_temp'
         -- Array types, row types and the like follow the object that they belong to.
         AND (classid IN ('pg_class'::regclass, 'pg_constraint'::regclass)
             OR (classid, objid) NOT IN (SELECT classid, objid FROM pg_depend WHERE deptype = 'i')))
-SELECT name, predefined, CASE WHEN owner IS NOT NULL THEN pg_get_userbyid(owner) END, hashes[1], hashes[2], hashes[3], hashes[4], hashes[5]
+SELECT name, predefined, CASE WHEN owner IS NOT NULL THEN pg_get_userbyid(owner) END,
+    hashes[1], hashes[2], hashes[3], hashes[4], hashes[5], hashes[6], hashes[7], hashes[8]
 FROM described AS d, input, LATERAL (
     -- The two superusers that own predefined objects can have different names.
-    SELECT string_agg(DISTINCT entry, ' ' ORDER BY entry) FILTER (WHERE NOT initial) AS privileges,
-        string_agg(DISTINCT entry, ' ' ORDER BY entry) FILTER (WHERE initial AND predefined) AS initial_privileges
+    SELECT string_agg(DISTINCT entry, ' ' ORDER BY entry) FILTER (WHERE NOT initial AND NOT built_in) AS privileges,
+        string_agg(DISTINCT entry, ' ' ORDER BY entry) FILTER (WHERE NOT initial AND built_in) AS built_in_privileges,
+        string_agg(DISTINCT entry, ' ' ORDER BY entry) FILTER (WHERE initial AND built_in AND predefined) AS initial_privileges
     FROM (VALUES (false, acl), (true, initprivs)) AS lists (initial, list), aclexplode(nullif(list, '{}')),
-        LATERAL (SELECT ROW(grantee::regrole, privilege_type, is_grantable)::text COLLATE "C") AS entries (entry)
+        LATERAL (SELECT ROW(grantee::regrole, privilege_type, is_grantable)::text COLLATE "C",
+            grantee = 0 OR grantee::regrole::text ~ '^"?pg_') AS entries (entry, built_in)
     WHERE (has_maintain OR privilege_type <> 'MAINTAIN') AND NOT (predefined AND grantee = grantor)
         AND grantee::regrole::text !~ '^"holdfast_'
 ) AS grants, LATERAL (
@@ -153,6 +169,7 @@ FROM described AS d, input, LATERAL (
 ) AS comments, LATERAL (
     -- The texts can be long, contain passwords, or be invalid in the client's encoding.
     SELECT ARRAY(SELECT left(encode(sha256(convert_to(coalesce(value, ''), 'SQL_ASCII')), 'hex'), 24)
-        FROM unnest(ARRAY[attributes COLLATE "C", expressions COLLATE "C", privileges, initial_privileges, comment COLLATE "C"]) AS value) AS hashes
+        FROM unnest(ARRAY[attributes COLLATE "C", expressions COLLATE "C", privileges, built_in_privileges, initial_privileges,
+            comment COLLATE "C", row_security COLLATE "C", replica_identity COLLATE "C"]) AS value) AS hashes
     OFFSET 0
 ) AS hashed

@@ -58,8 +58,10 @@ SELECT statement, undo, subject FROM (
     SELECT 5, format('GRANT %s ON DATABASE %I TO %s', privilege_type, datname, name)
             || CASE WHEN bool_or(is_grantable) THEN ' WITH GRANT OPTION' ELSE '' END,
         format('REVOKE %s ON DATABASE %I FROM %s CASCADE', privilege_type, datname, name), 'the privileges on database ' || datname
-    FROM databases CROSS JOIN aclexplode(coalesce(datacl, acldefault('d', datdba))) AS acl
-        JOIN (SELECT oid, quote_ident(rolname) FROM roles UNION ALL SELECT 0, 'PUBLIC') AS grantees (oid, name)
+    -- The templates are not copied, but their privileges are.
+    FROM pg_database CROSS JOIN aclexplode(nullif(coalesce(datacl, acldefault('d', datdba)), '{}')) AS acl
+        JOIN (SELECT oid, quote_ident(rolname) FROM pg_authid WHERE oid IN (SELECT oid FROM roles) OR rolname ~ '^pg_'
+            UNION ALL SELECT 0, 'PUBLIC') AS grantees (oid, name)
             ON grantees.oid = grantee
     GROUP BY privilege_type, datname, name
     UNION ALL
