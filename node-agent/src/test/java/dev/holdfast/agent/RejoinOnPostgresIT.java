@@ -345,7 +345,8 @@ class RejoinOnPostgresIT {
         for (int pass = 0; pass < 2; pass++) {
             String stray = "holdfast_stray_" + pass;
             b.sql("SELECT pg_create_physical_replication_slot('" + stray + "')");
-            await().until(() -> b.sql("SELECT count(*) FROM pg_replication_slots").equals("1"));
+            await().until(() ->
+                    b.sql("SELECT count(*) FROM pg_replication_slots").equals("1"));
         }
         assertThat(b.sql(slot)).isEqualTo(common);
     }

@@ -215,9 +215,13 @@ class UpgradeCopyOnPostgresIT {
         onTarget(BYPASS + """
                 UPDATE pg_extension SET extowner = 10; DELETE FROM holdfast_upgrade.local_state WHERE name = 'version differences';
                 ALTER SUBSCRIPTION holdfast_upgrade DISABLE""");
-        await().atMost(TIMEOUT).until(() -> onTarget("SELECT pid FROM pg_stat_subscription WHERE subname = 'holdfast_upgrade'"
-                + " AND subid IN (SELECT srsubid FROM pg_subscription_rel)").equals("null"));
-        onTarget(BYPASS + "DELETE FROM small; UPDATE pg_subscription_rel SET srsubstate = 'i' WHERE srrelid = 'small'::regclass");
+        await().atMost(TIMEOUT)
+                .until(() -> onTarget("SELECT pid FROM pg_stat_subscription WHERE subname = 'holdfast_upgrade'"
+                                + " AND subid IN (SELECT srsubid FROM pg_subscription_rel)")
+                        .equals("null"));
+        onTarget(
+                BYPASS
+                        + "DELETE FROM small; UPDATE pg_subscription_rel SET srsubstate = 'i' WHERE srrelid = 'small'::regclass");
 
         await().atMost(TIMEOUT).until(() -> {
             UpgradeTaskStatus status = upgrade.poll(UpgradeTask.COPY_DATA);

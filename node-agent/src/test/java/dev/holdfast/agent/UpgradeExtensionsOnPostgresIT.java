@@ -127,7 +127,8 @@ class UpgradeExtensionsOnPostgresIT {
             upgrade.copy();
 
             assertThat(sql(upgrade.target(), "maps", description)).isEqualTo("app by_authority t 1 t f 2");
-            assertThat(sql(upgrade.target(), "maps", "SET ROLE reader; SELECT count(*) FROM spatial_ref_sys")).isEqualTo("1");
+            assertThat(sql(upgrade.target(), "maps", "SET ROLE reader; SELECT count(*) FROM spatial_ref_sys"))
+                    .isEqualTo("1");
 
             // Not even an upgrade without a record of the version differences accepts these.
             sql(upgrade.target(), "maps", """

@@ -52,7 +52,7 @@ class RecoveryChecksTest {
     void timeAfterClockJumpIncludesTheMisdatedCommit() {
         ledger.observe(1);
         ledger.add(new Ledger.Commit(at(10), at(10), Duration.ZERO, 1, rows(1)));
-        ledger.add(new Ledger.Commit(at(920), at(920), Duration.ofSeconds(900), 1, rows(2)));
+        ledger.add(new Ledger.Commit(at(920), at(920), Duration.ofMinutes(15), 1, rows(2)));
         ledger.add(new Ledger.Commit(at(30), at(30), Duration.ZERO, 1, rows(3)));
 
         assertThat(ledger.expectedAt(1, at(15))).containsExactly(rows(1));

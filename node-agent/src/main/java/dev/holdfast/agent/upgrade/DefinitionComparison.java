@@ -149,13 +149,20 @@ final class DefinitionComparison {
                             row.get(4),
                             row.get(5),
                             row.get(6),
-                            row.get(7), row.get(8), row.get(9), row.get(10)));
+                            row.get(7),
+                            row.get(8),
+                            row.get(9),
+                            row.get(10)));
         }
         return into;
     }
 
     private static Difference missing(String object, String where, Definition existing) {
-        return new Difference(object, where, Cause.versionsIf(existing.predefined()), digest(object, "", existing.privileges() + existing.builtInPrivileges()));
+        return new Difference(
+                object,
+                where,
+                Cause.versionsIf(existing.predefined()),
+                digest(object, "", existing.privileges() + existing.builtInPrivileges()));
     }
 
     private static List<Difference> compare(String object, Definition serving, Definition subscriber) {
@@ -164,20 +171,49 @@ final class DefinitionComparison {
                 "owner " + serving.owner() + " on the serving cluster, " + subscriber.owner() + " on the subscriber";
         boolean hasOtherDefaults = !serving.initialPrivileges().equals(subscriber.initialPrivileges());
         return Stream.of(
-differ(object, "definition", Cause.versionsIf(predefined), serving.attributes(), subscriber.attributes()),
-differ(object, "definition", Cause.VERSIONS, serving.expressions(), subscriber.expressions()),
-differ(object, "row-level security", Cause.NONE, serving.rowSecurity(), subscriber.rowSecurity()),
-differ(object, "replica identity", Cause.NONE, serving.replicaIdentity(), subscriber.replicaIdentity()),
-differ(object, owners, predefined ? Cause.OWNER_NOT_COPIED : Cause.NONE, serving.owner(), subscriber.owner()),
-differ(object, "privileges", Cause.NONE, serving.privileges(), subscriber.privileges()),
-differ(object, "privileges", Cause.versionsIf(hasOtherDefaults), serving.builtInPrivileges(), subscriber.builtInPrivileges()),
-differ(object, "comment", Cause.versionsIf(predefined), serving.comment(), subscriber.comment()))
+                        differ(
+                                object,
+                                "definition",
+                                Cause.versionsIf(predefined),
+                                serving.attributes(),
+                                subscriber.attributes()),
+                        differ(object, "definition", Cause.VERSIONS, serving.expressions(), subscriber.expressions()),
+                        differ(
+                                object,
+                                "row-level security",
+                                Cause.NONE,
+                                serving.rowSecurity(),
+                                subscriber.rowSecurity()),
+                        differ(
+                                object,
+                                "replica identity",
+                                Cause.NONE,
+                                serving.replicaIdentity(),
+                                subscriber.replicaIdentity()),
+                        differ(
+                                object,
+                                owners,
+                                predefined ? Cause.OWNER_NOT_COPIED : Cause.NONE,
+                                serving.owner(),
+                                subscriber.owner()),
+                        differ(object, "privileges", Cause.NONE, serving.privileges(), subscriber.privileges()),
+                        differ(
+                                object,
+                                "privileges",
+                                Cause.versionsIf(hasOtherDefaults),
+                                serving.builtInPrivileges(),
+                                subscriber.builtInPrivileges()),
+                        differ(
+                                object,
+                                "comment",
+                                Cause.versionsIf(predefined),
+                                serving.comment(),
+                                subscriber.comment()))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static Optional<Difference> differ(
-            String object, String property, Cause cause, String one, String other) {
+    private static Optional<Difference> differ(String object, String property, Cause cause, String one, String other) {
         return one.equals(other)
                 ? Optional.empty()
                 : Optional.of(new Difference(object, property, cause, digest(object, one, other)));

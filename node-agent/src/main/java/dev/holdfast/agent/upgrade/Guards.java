@@ -131,7 +131,8 @@ final class Guards {
             return true;
         }
         if (!hasFunction("has_same_definitions")
-                || session.value("SELECT 1 WHERE holdfast_upgrade.has_same_definitions()").isEmpty()) {
+                || session.value("SELECT 1 WHERE holdfast_upgrade.has_same_definitions()")
+                        .isEmpty()) {
             return false;
         }
         putState(SCHEMA, fingerprint.orElseThrow());
@@ -146,7 +147,8 @@ final class Guards {
         if (hasFunction(DEFINITIONS)) {
             // The fingerprint is read last, so it includes every change that these definitions do.
             Optional<String> definitions = session.value("SELECT holdfast_upgrade.definitions()");
-            if (!definitions.equals(state(DEFINITIONS)) && session.value(FINGERPRINT).equals(state(SCHEMA))) {
+            if (!definitions.equals(state(DEFINITIONS))
+                    && session.value(FINGERPRINT).equals(state(SCHEMA))) {
                 putState(DEFINITIONS, definitions.orElseThrow());
             }
         }

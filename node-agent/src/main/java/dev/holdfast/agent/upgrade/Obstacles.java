@@ -44,13 +44,15 @@ final class Obstacles {
             """;
 
     /** Selects the columns that contain one of the types in the placeholder, also in domains, arrays and rows. */
-    private static final String COLUMNS_OF_TYPES = WITH_TYPES.formatted("SELECT unnest('{%s}'::regtype[])::oid") + """
+    private static final String COLUMNS_OF_TYPES =
+            WITH_TYPES.formatted("SELECT unnest('{%s}'::regtype[])::oid") + """
             SELECT format('%%%%s.%%%%I', c.oid::regclass, attname), attrelid, attname FROM %s AS c JOIN pg_attribute ON attrelid = c.oid
                 LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
             WHERE relkind = 'r' AND attnum > 0 AND (atttypid IN (SELECT type FROM types) OR %%s)""".formatted(Catalog.USER_RELATIONS);
 
     /** The hash of an enum value is that of its OID. Of an expression, the catalog has only the operator class. */
-    private static final String HASHED_ENUMS = WITH_TYPES.formatted("SELECT oid FROM pg_type WHERE typtype = 'e'") + """
+    private static final String HASHED_ENUMS =
+            WITH_TYPES.formatted("SELECT oid FROM pg_type WHERE typtype = 'e'") + """
             SELECT partrelid::regclass FROM pg_partitioned_table JOIN %s AS c ON c.oid = partrelid
             WHERE partstrat = 'h' AND (
                 EXISTS (SELECT FROM pg_attribute WHERE attrelid = partrelid AND attnum = ANY (partattrs) AND atttypid IN (SELECT type FROM types))
@@ -123,7 +125,8 @@ final class Obstacles {
                     "hash-partitions",
                     HASHED_ENUMS,
                     "%s: partitioned by the hash of an enum, which differs between clusters, so rows would belong in"
-                            + " other partitions. Move the rows to a table that is partitioned by list or by another key, " + OFFLINE),
+                            + " other partitions. Move the rows to a table that is partitioned by list or by another key, "
+                            + OFFLINE),
             new Rule(
                     "constraint-names",
                     NOT_NULL_NAMES,

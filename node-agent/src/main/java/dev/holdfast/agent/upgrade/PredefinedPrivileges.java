@@ -57,7 +57,9 @@ final class PredefinedPrivileges {
             access.versions().put(row.get(0), row.get(1));
             if (!row.get(2).isEmpty()) {
                 access.privileges()
-                        .put(row.get(2), new Privilege(row.get(0), row.get(3), row.get(4).equals("t")));
+                        .put(
+                                row.get(2),
+                                new Privilege(row.get(0), row.get(3), row.get(4).equals("t")));
             }
         }
         return access;

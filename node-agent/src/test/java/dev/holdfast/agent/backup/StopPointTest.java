@@ -118,8 +118,7 @@ class StopPointTest {
                 .collect(Collectors.joining(" "));
     }
 
-    private Optional<SegmentScan.Commit> find(String archive, int second, ClockSkewPeriod... skews)
-            throws Exception {
+    private Optional<SegmentScan.Commit> find(String archive, int second, ClockSkewPeriod... skews) throws Exception {
         RecoveryPlan plan = new RecoveryPlan(
                 BACKUP, Timeline.withoutHistory(1), SIZE, 0, archive.length() - 1, Optional.empty(), Optional.empty());
         return StopPoint.find(

@@ -46,6 +46,7 @@ public final class WalFetcher {
      *
      * @throws PostgresException if the node has no archive, or its list of repositories cannot be read
      */
+    @SuppressWarnings("OrphanedFormatString") // PostgreSQL replaces %f.
     public String restoreCommand(TimelineHistory history, Lsn from, long segmentSize) throws PostgresException {
         StringBuilder command = new StringBuilder("case %f in *.*) exit 1;; ");
         for (String first : history.firstForeignSegments(from, segmentSize)) {
