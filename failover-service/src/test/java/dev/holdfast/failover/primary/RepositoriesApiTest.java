@@ -9,6 +9,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import java.util.List;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.json.HoldfastJson;
@@ -82,10 +84,10 @@ class RepositoriesApiTest extends RecoveryApiTestBase {
 
         fastForwardUntil(() -> {
             scheduler.runOnce();
-            return operationsOfType(BackupOperations.BACKUP).stream()
-                            .filter(operation -> operation.state().isFinal())
-                            .count()
-                    >= 2;
+            // Shortly before a full hour, the schedules start a second round.
+            List<Operation> backups = operationsOfType(BackupOperations.BACKUP);
+            return backups.size() >= 2
+                    && backups.stream().allMatch(operation -> operation.state().isFinal());
         });
         finish(accepted(postAs("operate", "/backups", "")));
         second().error = Optional.of("Connection refused");
