@@ -22,7 +22,7 @@ final class Preflight {
     /** Its subscribers report the errors of their workers. */
     private static final int MIN_TARGET_VERSION = 15;
 
-    /** The initial copy uses a slot and a WAL sender for each table that it is copying. */
+    /** An agent of version 0.1 uses a slot and a WAL sender for each table that it is copying. */
     private static final int COPY_SLOTS = 2;
 
     /** One cluster, with its secrets resolved in {@code spec}. */
@@ -221,11 +221,6 @@ final class Preflight {
                 .noneMatch(extension -> extension.name().equals("pg_cron"))) {
             return;
         }
-        String database = parameter(source, "cron.database_name", "postgres");
-        rejectIf(
-                !database.equals(parameter(target, "cron.database_name", "postgres")),
-                "scheduler",
-                "Cluster %s must declare cron.database_name = %s, as on the source.".formatted(target.id(), database));
         boolean usesPorts = Stream.of(source, target)
                 .anyMatch(side ->
                         !parameter(side, "cron.use_background_workers", "off").matches("(?i)on|true|yes|1"));

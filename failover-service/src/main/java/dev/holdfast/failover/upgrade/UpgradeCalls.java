@@ -267,7 +267,7 @@ final class UpgradeCalls {
         return Optional.of(outcome);
     }
 
-    /** Before the cutover, this fails the upgrade. After it, only the way back is lost, and the upgrade finishes. */
+    /** Before the cutover, this fails the upgrade. After it, only the rollback is lost, and the upgrade finishes. */
     private Optional<StepResult> invalidate(OperationStep step, String reason) {
         return clients.store().change(change -> {
             UpgradeSnapshot snapshot = store.snapshot(change);

@@ -201,7 +201,7 @@ class PreflightTest {
                                 preloaded,
                                 "cron.database_name",
                                 new Parameter("shop", true)))))
-                .containsExactly("scheduler");
+                .containsExactly("parameters");
     }
 
     private static List<String> obstacleTypes(ServerInventory source, ServerInventory target) {

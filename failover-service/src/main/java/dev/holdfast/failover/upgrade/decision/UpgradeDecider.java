@@ -127,7 +127,7 @@ public final class UpgradeDecider {
                 : Optional.empty();
     }
 
-    /** Gives up the way back once the replication has ended. Before the cutover, the upgrade must fail instead. */
+    /** Gives up the rollback once the replication has ended. Before the cutover, the upgrade must fail instead. */
     public static Optional<UpgradeDecision> loseRollback(UpgradeSnapshot snapshot, String reason) {
         Upgrade upgrade = snapshot.upgrade();
         if (!upgrade.hasCutOver() || snapshot.primary(upgrade.target()).isEmpty()) {
