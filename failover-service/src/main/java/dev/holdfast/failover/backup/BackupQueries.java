@@ -194,6 +194,7 @@ public final class BackupQueries {
                 listedAt,
                 catalog.backups(),
                 planner.windows().stream()
+                        .flatMap(window -> window.correctedFor(stored.clockSkews()).stream())
                         .flatMap(window -> window.endingBy(now).stream())
                         .toList(),
                 planner.furthestPlan()

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.postgres.wal.SegmentScan.Commit;
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
@@ -11,7 +12,8 @@ import java.util.Optional;
 /**
  * Checks the timestamps around the commit at which a recovery would stop. If a restored commit is dated after that one,
  * or a later commit before the first that is left out, the clock was set back, and the WAL does not show whether it was
- * wrong before or afterward. A first omitted commit that is dated in the future can be from any time. Not thread-safe.
+ * wrong before or afterward. A first omitted commit that is dated in the future can be from any time, and a commit that
+ * a known skew can have dated may be on the other side of the target. Not thread-safe.
  */
 final class CommitOrder {
 
@@ -25,7 +27,16 @@ final class CommitOrder {
      */
     record Conflict(Lsn position, String description) {}
 
+    /** Where a commit is relative to the target. In the two middle cases, a known skew can reverse its date. */
+    private enum Side {
+        BEFORE,
+        DATED_BEFORE,
+        DATED_AFTER,
+        AFTER
+    }
+
     private final Instant target;
+    private final List<ClockSkewPeriod> skews;
     private final Instant now;
     private final Optional<Commit> stop;
     private final List<Optional<Commit>> choices = new ArrayList<>();
@@ -35,7 +46,8 @@ final class CommitOrder {
     private Optional<Conflict> conflict = Optional.empty();
 
     /** {@code stop} is empty if recovery would stop at the end of the backup. */
-    CommitOrder(Instant target, Optional<Commit> stop, Instant now) {
+    CommitOrder(Instant target, Optional<Commit> stop, Instant now, List<ClockSkewPeriod> skews) {
+        this.skews = skews;
         this.now = now;
         this.target = target;
         this.stop = stop;
@@ -61,9 +73,13 @@ final class CommitOrder {
                                 .formatted(commit.start(), commit.time()));
             }
         }
-        boolean isAfterTarget = commit.time().isAfter(target);
-        boolean passesTarget = isAfterTarget && previous.equals(lastUpToTarget);
-        if (passesTarget
+        if (Optional.of(commit).equals(stop) || Optional.of(commit).equals(firstOmitted)) {
+            findReversingSkew(commit)
+                    .ifPresent(skew -> report(
+                            commit,
+                            "%s It can have dated the commit at LSN %s.".formatted(skew.describe(), commit.start())));
+        }
+        if (sideOf(commit).compareTo(previousSide()) > 0
                 || previous.filter(before -> goesBackward(before, commit)).isPresent()) {
             if (choices.size() == MAX_CHOICES) {
                 choices.remove(MAX_CHOICES / 2);
@@ -71,9 +87,29 @@ final class CommitOrder {
             choices.add(previous);
         }
         previous = Optional.of(commit);
-        if (!isAfterTarget) {
+        if (!commit.time().isAfter(target)) {
             lastUpToTarget = previous;
         }
+    }
+
+    private Optional<ClockSkewPeriod> findReversingSkew(Commit commit) {
+        return skews.stream()
+                .filter(skew -> skew.trueTimeOf(commit.time())
+                        .filter(time -> time.isAfter(target) != commit.time().isAfter(target))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private Side sideOf(Commit commit) {
+        boolean isCertain = findReversingSkew(commit).isEmpty();
+        if (commit.time().isAfter(target)) {
+            return isCertain ? Side.AFTER : Side.DATED_AFTER;
+        }
+        return isCertain ? Side.BEFORE : Side.DATED_BEFORE;
+    }
+
+    private Side previousSide() {
+        return previous.map(this::sideOf).orElse(Side.BEFORE);
     }
 
     private void compare(Commit earlier, Commit later) {
@@ -110,7 +146,7 @@ final class CommitOrder {
     /** Returns each commit after which the timestamps pass the target or go backward; empty is the end of the backup. */
     List<Optional<Commit>> choices() {
         List<Optional<Commit>> all = new ArrayList<>(choices);
-        if (previous.equals(lastUpToTarget) || previous.filter(this::isInFuture).isPresent()) {
+        if (previousSide() != Side.AFTER || previous.filter(this::isInFuture).isPresent()) {
             all.add(previous);
         }
         return all;

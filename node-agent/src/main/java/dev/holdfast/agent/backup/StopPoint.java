@@ -87,17 +87,28 @@ final class StopPoint {
         StopPoint search = new StopPoint(plan, time, scanner);
         Result result = search.bisect();
         for (ClockSkewPeriod skew : skews) {
-            if (skew.contains(time)) {
+            Optional<Instant> endOfBackup = skew.trueTimeOf(plan.backup().recoverableFrom());
+            if (skew.contains(time) || endOfBackup.filter(time::isBefore).isPresent()) {
                 search.requireSameStop(result.stop(), skew);
             }
         }
-        search.requireOrder(result.stop(), now, skews);
+        search.requireOrder(result.stop(), now, search.withoutThoseBeforeBackup(skews));
         if (!result.isComplete()) {
             throw new PostgresException(
                     "The archive has no commit after " + time + ", so it may lack commits up to that"
                             + " time; choose an earlier target, or omit it to restore everything.");
         }
         return result.stop();
+    }
+
+    /** A period that ended before the backup began has dated none of the commits that recovery replays. */
+    private List<ClockSkewPeriod> withoutThoseBeforeBackup(List<ClockSkewPeriod> skews) {
+        Instant start = plan.backup().startedAt();
+        return skews.stream().anyMatch(skew -> skew.trueTimeOf(start).isPresent())
+                ? skews
+                : skews.stream()
+                        .filter(skew -> skew.until().filter(start::isAfter).isEmpty())
+                        .toList();
     }
 
     private Result bisect() throws IOException, PostgresException, InterruptedException {
@@ -142,21 +153,24 @@ final class StopPoint {
         NavigableSet<Long> segments = new TreeSet<>(scans.keySet());
         addSamples(segments, positionOf(stop));
         for (ClockSkewPeriod skew : skews) {
-            addSkewedSegments(segments, skew);
+            // The other times of a large offset would need days of WAL, and the samples find the backward step.
+            if (skew.contains(time) || skew.trueTimeOf(time).isPresent()) {
+                addSkewedSegments(segments, skew);
+            }
         }
-        CommitOrder order = readOrder(new CommitOrder(time, stop, now), segments);
+        CommitOrder order = readOrder(new CommitOrder(time, stop, now, skews), segments);
         if (order.conflict().isEmpty()) {
             return;
         }
         CommitOrder.Conflict conflict = order.conflict().get();
         // The clock may have been corrected, and have passed the target again, in segments that were skipped.
         if (addSamples(segments, conflict.position())) {
-            order = readOrder(new CommitOrder(time, stop, now), segments);
+            order = readOrder(new CommitOrder(time, stop, now, skews), segments);
         }
         Optional<Long> crossing =
                 findLaterCommit(segmentOf(positionOf(order.lastUpToTarget())) + 1, plan.lastSegment());
         if (crossing.isPresent() && segments.addAll(List.of(crossing.get() - 1, crossing.get()))) {
-            order = readOrder(new CommitOrder(time, stop, now), segments);
+            order = readOrder(new CommitOrder(time, stop, now, skews), segments);
         }
         throw new AmbiguousTimeException(plan, time, conflict.description(), order.choices());
     }

@@ -96,6 +96,45 @@ class StopPointTest {
                         refusal -> assertThat(choicesOf(refusal)).isEqualTo("1 4"));
     }
 
+    /** The target is outside the period, and no timestamp goes backward by more than the tolerance. */
+    @ParameterizedTest
+    @CsvSource({
+        // Ahead from second 2 to 3: the commit dated 6 can be from second 3.
+        "1-659, 5, 2, 3, 3, 1 5",
+        "169, 5, 2, 3, 3, 1 6",
+        "179, 4, 2, 3, 5, 1 7",
+        // Behind from second 7 to 8: the commit dated 4 can be from second 7.
+        "149, 5, 7, 8, -3, 1 4"
+    })
+    void refusesIfKnownSkewCanHaveDatedCommitOnOtherSide(
+            String archive, int time, int from, int until, int offset, String choices) {
+        ClockSkewPeriod skew = skew(from, until, offset);
+
+        assertThat(skew.affects(Instant.ofEpochSecond(time))).isTrue();
+        assertThatThrownBy(() -> find(archive, time, skew))
+                .isInstanceOfSatisfying(
+                        AmbiguousTimeException.class,
+                        refusal -> assertThat(choicesOf(refusal)).isEqualTo(choices));
+    }
+
+    @Test
+    void refusesIfKnownSkewCanHaveDatedBackupTooEarly() {
+        assertThatThrownBy(() -> find("--9", 2, skew(5, 7, -5))).hasMessageContaining("earlier target.backup");
+    }
+
+    @Test
+    void ignoresSkewThatEndedBeforeBackup() throws Exception {
+        assertThat(find("159", 4, skew(-3, -2, 7))).isPresent();
+    }
+
+    private static ClockSkewPeriod skew(int from, int until, int offset) {
+        return new ClockSkewPeriod(
+                new NodeId("db-1"),
+                Instant.ofEpochSecond(from),
+                Optional.of(Instant.ofEpochSecond(until)),
+                Duration.ofSeconds(offset));
+    }
+
     @Test
     void readsEverySegmentOnlyWhereKnownSkewMatters() throws Exception {
         ClockSkewPeriod skew =

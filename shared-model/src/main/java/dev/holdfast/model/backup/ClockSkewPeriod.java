@@ -21,9 +21,17 @@ public record ClockSkewPeriod(NodeId node, Instant from, Optional<Instant> until
         return !time.isBefore(from) && until.filter(time::isAfter).isEmpty();
     }
 
-    /** Returns whether the time is in this period, or a commit of this period can have it as its timestamp. */
+    /** Returns when an event with this timestamp happened if it is from this period, or empty if it cannot be. */
+    public Optional<Instant> trueTimeOf(Instant timestamp) {
+        return Optional.of(timestamp.minus(offset)).filter(this::contains);
+    }
+
+    /** Returns whether an event of this period can be on one side of the time, and its timestamp on the other. */
     public boolean affects(Instant time) {
-        return contains(time) || contains(time.minus(offset));
+        Instant dated = time.minus(offset);
+        Instant earlier = offset.isNegative() ? time : dated;
+        Instant later = offset.isNegative() ? dated : time;
+        return !later.isBefore(from) && until.filter(earlier::isAfter).isEmpty();
     }
 
     /** Returns a sentence that names the node, the offset and the period. */
