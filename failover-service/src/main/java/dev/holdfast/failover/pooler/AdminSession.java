@@ -50,23 +50,32 @@ final class AdminSession implements AutoCloseable {
      * @throws SQLException if the database may still be paused
      */
     static boolean resume(PoolerTarget target, String pausingSession, SecretFiles secrets) throws SQLException {
-        try (AdminSession session = new AdminSession(target, "holdfast-resume", secrets)) {
+        try (AdminSession session = forResume(target, secrets)) {
             session.connect();
             boolean ended = !session.hasClient(pausingSession);
-            try {
-                // PgBouncer 1.18 does not list an unused wildcard database, even while it is paused.
-                if (!session.show("DATABASES", "name", target.database(), "paused")
-                        .contains("0")) {
-                    session.execute("RESUME");
-                }
-            } catch (SQLException e) {
-                // Every error has SQLSTATE 08P01, so only the message can confirm that the database is not paused.
-                String message = String.valueOf(e.getMessage());
-                if (!message.contains("is not paused") && !message.contains("no such database")) {
-                    throw e;
-                }
-            }
+            session.resume();
             return ended;
+        }
+    }
+
+    /** Returns a session that is not connected yet, and that cannot be mistaken for one that pauses. */
+    static AdminSession forResume(PoolerTarget target, SecretFiles secrets) {
+        return new AdminSession(target, "holdfast-resume", secrets);
+    }
+
+    /** Resumes the database if it is paused. */
+    void resume() throws SQLException {
+        try {
+            // PgBouncer 1.18 does not list an unused wildcard database, even while it is paused.
+            if (!show("DATABASES", "name", target.database(), "paused").contains("0")) {
+                execute("RESUME");
+            }
+        } catch (SQLException e) {
+            // Every error has SQLSTATE 08P01, so only the message can confirm that the database is not paused.
+            String message = String.valueOf(e.getMessage());
+            if (!message.contains("is not paused") && !message.contains("no such database")) {
+                throw e;
+            }
         }
     }
 

@@ -10,11 +10,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +59,9 @@ public final class PauseRound {
     private final LongSupplier nanoClock;
     private List<PoolerTarget> toResume = List.of();
 
+    /** Opened before the pause, because a login takes longer than everything else that resuming needs. */
+    private Map<PoolerTarget, AdminSession> resumeSessions = Map.of();
+
     public PauseRound(Request request, SecretFiles secrets, LongSupplier nanoClock) {
         this.request = request;
         this.secrets = secrets;
@@ -88,6 +94,8 @@ public final class PauseRound {
                     .failures()
                     .forEach(
                             (session, reason) -> problems.add("cannot connect to " + session.target() + ": " + reason));
+            resumeSessions = connectForResume(
+                    connected.results().keySet(), stepTimeout.minusNanos(nanoClock.getAsLong() - startedAt));
             List<AdminSession> owned = store.change(change -> storeObligations(change, connected.results()));
             toResume = owned.stream().map(AdminSession::target).toList();
             var paused = ParallelCalls.run(owned, stepTimeout, session -> {
@@ -105,6 +113,22 @@ public final class PauseRound {
         } finally {
             sessions.forEach(AdminSession::close);
         }
+    }
+
+    /** Omits a target that cannot be reached in time, for which {@link #resume} logs in again. */
+    private Map<PoolerTarget, AdminSession> connectForResume(Collection<AdminSession> pausing, Duration timeout) {
+        List<AdminSession> sessions = pausing.stream()
+                .map(AdminSession::target)
+                .distinct()
+                .map(target -> AdminSession.forResume(target, secrets))
+                .toList();
+        var connected = ParallelCalls.run(sessions, timeout, session -> {
+            session.connect();
+            return session;
+        });
+        connected.failures().keySet().forEach(AdminSession::close);
+        return connected.results().values().stream()
+                .collect(Collectors.toMap(AdminSession::target, session -> session));
     }
 
     /** Returns the sessions that may pause. A database that is paused without an obligation belongs to an operator. */
@@ -146,14 +170,28 @@ public final class PauseRound {
 
     /** Returns whether all databases have been resumed. {@link PoolerReconciler} keeps trying the others. */
     public boolean resume() {
+        Map<PoolerTarget, AdminSession> sessions = resumeSessions;
+        resumeSessions = Map.of();
         Map<PoolerTarget, String> failures = ParallelCalls.run(
-                        toResume,
-                        AdminSession.RESUME_TIMEOUT,
-                        target -> AdminSession.resume(target, request.sessionName(), secrets))
+                        toResume, AdminSession.RESUME_TIMEOUT, target -> resume(target, sessions.get(target)))
                 .failures();
+        sessions.values().forEach(AdminSession::close);
         failures.forEach((target, reason) ->
                 log.warn("Cannot resume PgBouncer {} of cluster {}: {}", target, request.cluster(), reason));
         toResume = List.copyOf(failures.keySet());
         return toResume.isEmpty();
+    }
+
+    private PoolerTarget resume(PoolerTarget target, @Nullable AdminSession open) throws SQLException {
+        if (open != null) {
+            try {
+                open.resume();
+                return target;
+            } catch (SQLException e) {
+                log.debug("Cannot resume PgBouncer {} in the open session", target, e);
+            }
+        }
+        AdminSession.resume(target, request.sessionName(), secrets);
+        return target;
     }
 }
