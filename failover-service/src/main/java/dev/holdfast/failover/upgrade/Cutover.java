@@ -177,7 +177,7 @@ final class Cutover {
             if (snapshot.primary(upgrade.serving()).isEmpty()) {
                 return PolledStep.failed("Cluster " + upgrade.serving() + " was deleted.");
             }
-            TaskOutcome outcome = activate(snapshot);
+            TaskOutcome outcome = clients.agents().run(snapshot, upgrade.serving(), UpgradeTask.ACTIVATE, step);
             if (outcome.state() != State.SUCCEEDED) {
                 progress.accept(("Waiting until cluster " + upgrade.serving() + " accepts writes. " + outcome.detail())
                         .strip());
@@ -194,15 +194,6 @@ final class Cutover {
                     : skipped(attempt.failure().orElseThrow() + " Cluster " + upgrade.serving() + " has resumed. "
                             + pause);
         });
-    }
-
-    private TaskOutcome activate(UpgradeSnapshot snapshot) {
-        ClusterId serving = snapshot.upgrade().serving();
-        return clients.agents()
-                .run(
-                        serving,
-                        clients.store()
-                                .read(view -> UpgradeAgents.call(view, snapshot, serving, UpgradeTask.ACTIVATE, step)));
     }
 
     private Optional<Upgrade.Attempt> release(StateChange change) {

@@ -142,6 +142,11 @@ final class UpgradeAgents {
         return snapshot.cluster(cluster).flatMap(BackupOperations::primaryNode);
     }
 
+    /** Like {@link #run(ClusterId, Optional)}, but reads the password of the upgrade from the store first. */
+    TaskOutcome run(UpgradeSnapshot snapshot, ClusterId cluster, UpgradeTask task, String step) {
+        return run(cluster, store.read(view -> call(view, snapshot, cluster, task, step)));
+    }
+
     /** Starts or polls the task. It is unreachable if the cluster has no primary, or the call fails. */
     TaskOutcome run(ClusterId cluster, Optional<Call> call) {
         if (call.isEmpty()) {

@@ -105,17 +105,17 @@ final class UpgradeCalls {
             store.decide(UpgradeDecider::prepared);
             return PolledStep.succeeded(detail);
         };
-        return replicate(step, UpgradeTask.PREPARE, step.id(), COPY_LIMITS, onSuccess, PolledStep::failed);
+        return replicate(step, snapshot, UpgradeTask.PREPARE, step.id(), COPY_LIMITS, onSuccess, PolledStep::failed);
     }
 
     /** Polls a task that needs the replication. A task that keeps failing ends the step as failed. */
     Optional<StepResult> replicate(OperationStep step, UpgradeTask task) {
-        return replicate(step, task, step.id(), COPY_LIMITS, PolledStep::succeeded, PolledStep::failed);
+        return replicate(step, task, COPY_LIMITS, PolledStep::succeeded, PolledStep::failed);
     }
 
     /** A failure that an operator can repair must not discard the copy. Every cutover repeats this task. */
     Optional<StepResult> awaitStandbys(OperationStep step) {
-        UpgradeSnapshot snapshot = store.read();
+        UpgradeSnapshot snapshot = store.readAndPublishHolds();
         return waits(
                         step,
                         snapshot,
@@ -123,6 +123,7 @@ final class UpgradeCalls {
                 ? Optional.empty()
                 : replicate(
                         step,
+                        snapshot,
                         UpgradeTask.SYNCHRONIZE,
                         step.id(),
                         COPY_LIMITS,
@@ -138,18 +139,24 @@ final class UpgradeCalls {
 
     /** The epochs are part of the request, so a failover starts the comparison again. */
     Optional<StepResult> compare(OperationStep step) {
-        String epochs = store.read().epochs();
+        UpgradeSnapshot snapshot = store.readAndPublishHolds();
+        String epochs = snapshot.epochs();
         Function<String, Optional<StepResult>> onSuccess = detail -> {
-            store.decide(snapshot -> UpgradeDecider.compared(snapshot, step.id(), epochs, detail));
+            store.decide(current -> UpgradeDecider.compared(current, step.id(), epochs, detail));
             return PolledStep.succeeded(detail);
         };
         return replicate(
-                step, UpgradeTask.COMPARE, step.id() + "/" + epochs, CHECK_LIMITS, onSuccess, PolledStep::skipped);
+                step,
+                snapshot,
+                UpgradeTask.COMPARE,
+                step.id() + "/" + epochs,
+                CHECK_LIMITS,
+                onSuccess,
+                PolledStep::skipped);
     }
 
     Optional<StepResult> catchUp(OperationStep step) {
-        return replicate(
-                step, UpgradeTask.SYNCHRONIZE, step.id(), CHECK_LIMITS, PolledStep::succeeded, PolledStep::skipped);
+        return replicate(step, UpgradeTask.SYNCHRONIZE, CHECK_LIMITS, PolledStep::succeeded, PolledStep::skipped);
     }
 
     /** Compares the declarations and makes the step's only attempt, or settles the one that has begun. */
@@ -175,12 +182,7 @@ final class UpgradeCalls {
 
     Optional<StepResult> follow(OperationStep step) {
         return replicate(
-                step,
-                UpgradeTask.FOLLOW,
-                step.id(),
-                FOLLOW_LIMITS,
-                PolledStep::succeeded,
-                reason -> invalidate(step, reason));
+                step, UpgradeTask.FOLLOW, FOLLOW_LIMITS, PolledStep::succeeded, reason -> invalidate(step, reason));
     }
 
     /** Watches the replication while the upgrade waits. Has a result only if the replication has ended for good. */
@@ -192,17 +194,17 @@ final class UpgradeCalls {
         return replicate(
                 step,
                 UpgradeTask.MONITOR,
-                step.id(),
                 MONITOR_LIMITS,
                 report,
                 detail -> report.apply("The listeners cannot be moved now: " + detail));
     }
 
     Optional<StepResult> cleanUp(OperationStep step, ClusterId cluster, UpgradeTask task) {
-        if (store.readAndPublishHolds().primary(cluster).isEmpty()) {
+        UpgradeSnapshot snapshot = store.readAndPublishHolds();
+        if (snapshot.primary(cluster).isEmpty()) {
             return PolledStep.skipped("Cluster " + cluster + " was deleted.");
         }
-        return poll(step, cluster, task, step.id(), CLEAN_UP_LIMITS)
+        return poll(step, snapshot, cluster, task, step.id(), CLEAN_UP_LIMITS)
                 .flatMap(outcome -> outcome.state() == State.SUCCEEDED
                         ? PolledStep.succeeded(outcome.detail())
                         : PolledStep.failed(outcome.detail()));
@@ -211,41 +213,47 @@ final class UpgradeCalls {
     private Optional<StepResult> replicate(
             OperationStep step,
             UpgradeTask task,
+            Limits limits,
+            Function<String, Optional<StepResult>> onSuccess,
+            Function<String, Optional<StepResult>> onFailure) {
+        return replicate(step, store.readAndPublishHolds(), task, step.id(), limits, onSuccess, onFailure);
+    }
+
+    private Optional<StepResult> replicate(
+            OperationStep step,
+            UpgradeSnapshot snapshot,
+            UpgradeTask task,
             String request,
             Limits limits,
             Function<String, Optional<StepResult>> onSuccess,
             Function<String, Optional<StepResult>> onFailure) {
-        UpgradeSnapshot snapshot = store.readAndPublishHolds();
         Optional<String> lost = UpgradeDecider.lostStream(snapshot);
         if (lost.isPresent()) {
             return invalidate(step, lost.get());
         }
         Upgrade upgrade = snapshot.upgrade();
-        return poll(step, task == UpgradeTask.PREPARE ? upgrade.source() : upgrade.subscriber(), task, request, limits)
-                .flatMap(outcome -> switch (outcome.state()) {
-                    case SUCCEEDED -> onSuccess.apply(outcome.detail());
-                    case INVALIDATED -> invalidate(step, outcome.detail());
-                    case FAILED, UNREACHABLE, RUNNING -> onFailure.apply(outcome.detail());
-                });
+        ClusterId cluster = task == UpgradeTask.PREPARE ? upgrade.source() : upgrade.subscriber();
+        return poll(step, snapshot, cluster, task, request, limits).flatMap(outcome -> switch (outcome.state()) {
+            case SUCCEEDED -> onSuccess.apply(outcome.detail());
+            case INVALIDATED -> invalidate(step, outcome.detail());
+            case FAILED, UNREACHABLE, RUNNING -> onFailure.apply(outcome.detail());
+        });
     }
 
     /** Returns the result of the task; empty while it runs, and until its failures exceed the limits. */
     private Optional<TaskOutcome> poll(
-            OperationStep step, ClusterId cluster, UpgradeTask task, String request, Limits limits) {
-        if (!isDue(step)) {
-            return Optional.empty();
-        }
-        record Prepared(UpgradeSnapshot snapshot, Optional<UpgradeAgents.Call> call) {}
-        Prepared prepared = clients.store().read(view -> {
-            UpgradeSnapshot snapshot = store.snapshot(view);
-            return new Prepared(snapshot, UpgradeAgents.call(view, snapshot, cluster, task, request));
-        });
+            OperationStep step,
+            UpgradeSnapshot snapshot,
+            ClusterId cluster,
+            UpgradeTask task,
+            String request,
+            Limits limits) {
         // A late call must not interrupt the task of the next step, or run with the state of a later attempt.
-        if (!prepared.snapshot().isRunning(step.id())) {
+        if (!isDue(step) || !snapshot.isRunning(step.id())) {
             return Optional.empty();
         }
-        TaskOutcome outcome = clients.agents().run(cluster, prepared.call());
-        return resultOf(step, UpgradeDecider.classify(prepared.snapshot(), outcome), limits);
+        TaskOutcome outcome = clients.agents().run(snapshot, cluster, task, request);
+        return resultOf(step, UpgradeDecider.classify(snapshot, outcome), limits);
     }
 
     private Optional<TaskOutcome> resultOf(OperationStep step, TaskOutcome outcome, Limits limits) {
