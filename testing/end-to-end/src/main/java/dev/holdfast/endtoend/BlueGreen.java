@@ -166,6 +166,22 @@ public final class BlueGreen implements AutoCloseable {
         return Integer.parseInt(address.substring(address.indexOf(':') + 1));
     }
 
+    /** Kills the primary and waits for the failover. Freezes it until then, because its server would restart. */
+    public void crashPrimary(String cluster) throws Exception {
+        DatabaseNode primary = installation.node(primary(cluster));
+        primary.freeze();
+        awaitNewPrimary(cluster, primary);
+        primary.crash();
+    }
+
+    /** Waits for a failover, and acknowledges it so that the next one can follow at once. */
+    public void awaitNewPrimary(String cluster, DatabaseNode former) throws IOException, InterruptedException {
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> !installation.node(primary(cluster)).data().equals(former.data()));
+        control().post("/api/v1/clusters/" + cluster + "/failover/acknowledge");
+    }
+
     /** Connects as the application. */
     public static Connection connect(int port, String database) throws SQLException {
         return DriverManager.getConnection(

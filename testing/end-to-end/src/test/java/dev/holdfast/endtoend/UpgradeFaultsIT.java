@@ -224,7 +224,7 @@ class UpgradeFaultsIT {
     @Test
     void stopsWhenTheOldPrimaryFailsBeforeTheCutover() throws Exception {
         JsonNode upgrade = prepare();
-        crashPrimary(BLUE);
+        clusters.crashPrimary(BLUE);
 
         assertEnded(
                 "FAILED",
@@ -238,7 +238,7 @@ class UpgradeFaultsIT {
         try (Connection blocker = blockCatchUp()) {
             DatabaseNode blue = awaitFence(blocker);
             blue.freeze();
-            awaitNewPrimary(BLUE, blue);
+            clusters.awaitNewPrimary(BLUE, blue);
             blue.crash();
         }
 
@@ -253,13 +253,13 @@ class UpgradeFaultsIT {
         JsonNode upgrade = prepare();
         // Without writes, the failovers cannot lose an asynchronous commit, which would end the upgrade.
         ledger.audit(() -> BlueGreen.connect(clusters.port(), "shop"));
-        crashPrimary(GREEN);
+        clusters.crashPrimary(GREEN);
         clusters.awaitHealthy();
         assertThatThrownBy(() -> request("cutover", "{\"skipComparison\": true}"))
                 .hasMessageContaining("has not been compared");
         try (Connection blocker = blockCatchUp()) {
             awaitFence(blocker);
-            crashPrimary(GREEN);
+            clusters.crashPrimary(GREEN);
         }
         assertServing(BLUE, clusters.awaitRest(upgrade, TIMEOUT));
         ledger = new UpgradeLedger();
@@ -281,7 +281,7 @@ class UpgradeFaultsIT {
             awaitReached(breakpoint);
             green.freeze();
         }
-        awaitNewPrimary(GREEN, green);
+        clusters.awaitNewPrimary(GREEN, green);
         green.crash();
 
         // The standbys have had only a moment to synchronize the slots. Without them, the upgrade finishes by itself.
@@ -361,23 +361,6 @@ class UpgradeFaultsIT {
     }
 
     /** The node is frozen first, because it would otherwise restart before the failover. */
-    private void crashPrimary(String cluster) throws Exception {
-        DatabaseNode primary = clusters.installation().node(clusters.primary(cluster));
-        primary.freeze();
-        awaitNewPrimary(cluster, primary);
-        primary.crash();
-    }
-
-    private void awaitNewPrimary(String cluster, DatabaseNode former) throws Exception {
-        await().atMost(TIMEOUT)
-                .ignoreExceptions()
-                .until(() -> !clusters.installation()
-                        .node(clusters.primary(cluster))
-                        .data()
-                        .equals(former.data()));
-        clusters.control().post("/api/v1/clusters/" + cluster + "/failover/acknowledge");
-    }
-
     private void assertServing(String cluster, JsonNode upgrade) throws Exception {
         assertThat(upgrade.path("state").asString()).isEqualTo(WAITING);
         assertThat(upgrade.at("/parameters/serving").asString()).isEqualTo(cluster);

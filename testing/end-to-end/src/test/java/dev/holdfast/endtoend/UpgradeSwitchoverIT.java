@@ -105,12 +105,7 @@ class UpgradeSwitchoverIT {
                 clusters.sql(cluster, "postgres", "SELECT count(*) FROM pg_replication_slots WHERE failover"));
         assertThat(slots).isEqualTo(3);
         await().atMost(TIMEOUT).until(() -> countOnStandbys(cluster, "synced AND NOT temporary") == 2 * slots);
-        String former = clusters.primary(cluster);
-        DatabaseNode primary = clusters.installation().node(former);
-        // The server would otherwise restart before the failover.
-        primary.freeze();
-        await().atMost(TIMEOUT).until(() -> !clusters.primary(cluster).equals(former));
-        primary.crash();
+        clusters.crashPrimary(cluster);
         clusters.awaitHealthy();
     }
 
