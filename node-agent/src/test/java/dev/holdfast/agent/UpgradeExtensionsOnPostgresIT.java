@@ -48,9 +48,14 @@ class UpgradeExtensionsOnPostgresIT {
                 .withParameter("cron.log_run", "off")
                 .start()) {
             sql(upgrade.source(), "postgres", """
-                    CREATE EXTENSION pg_cron;
+                    CREATE EXTENSION pg_cron; ALTER TABLE cron.job ALTER nodename SET DEFAULT '';
                     SELECT cron.schedule('1 seconds', $$COPY (SELECT current_setting('port')) TO PROGRAM 'cat >>%s'$$)""".formatted(runs()));
             upgrade.copy();
+            assertThat(
+                            upgrade.target()
+                                    .sql(
+                                            "SELECT column_default FROM information_schema.columns WHERE column_name = 'nodename'"))
+                    .isEqualTo("''::text");
             assertOnlyRunsOn(upgrade.source());
             upgrade.cutOver();
             assertOnlyRunsOn(upgrade.target());
@@ -110,7 +115,7 @@ class UpgradeExtensionsOnPostgresIT {
         String description = """
                 SELECT concat_ws(' ', relowner::regrole, to_regclass('by_authority'), has_table_privilege('reader', c.oid, 'UPDATE'),
                     (SELECT count(*) FROM pg_trigger WHERE tgname = 'audit'), relforcerowsecurity, relreplident,
-                    (SELECT count(*) FROM pg_constraint WHERE conrelid = c.oid AND contype IN ('p', 'u')))
+                    (SELECT count(*) FROM pg_constraint WHERE conrelid = c.oid AND contype IN ('p', 'u', 'c', 'f')))
                 FROM pg_class AS c WHERE relname = 'spatial_ref_sys'""";
         try (UpgradeUnderTest upgrade = servers().start()) {
             upgrade.source().sql("CREATE DATABASE maps");
@@ -121,12 +126,13 @@ class UpgradeExtensionsOnPostgresIT {
                     CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
                     CREATE TRIGGER audit AFTER UPDATE ON spatial_ref_sys EXECUTE FUNCTION audit();
                     ALTER TABLE spatial_ref_sys ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY, REPLICA IDENTITY FULL,
-                        DROP CONSTRAINT spatial_ref_sys_pkey, ADD CONSTRAINT renamed PRIMARY KEY (srid), ADD UNIQUE (srid, auth_name);
+                        DROP CONSTRAINT spatial_ref_sys_pkey, ADD CONSTRAINT renamed PRIMARY KEY (srid), ADD UNIQUE (srid, auth_name),
+                        ADD CHECK (srid <> 4326) NOT VALID, ADD FOREIGN KEY (auth_srid) REFERENCES spatial_ref_sys NOT VALID;
                     CREATE POLICY one ON spatial_ref_sys TO reader, app USING (srid = 4326) WITH CHECK (srid > 0)""");
 
             upgrade.copy();
 
-            assertThat(sql(upgrade.target(), "maps", description)).isEqualTo("app by_authority t 1 t f 2");
+            assertThat(sql(upgrade.target(), "maps", description)).isEqualTo("app by_authority t 1 t f 5");
             assertThat(sql(upgrade.target(), "maps", "SET ROLE reader; SELECT count(*) FROM spatial_ref_sys"))
                     .isEqualTo("1");
 

@@ -146,7 +146,7 @@ final class Preflight {
                 available == null,
                 "extensions",
                 "%s is not available on cluster %s. Install it on all nodes.".formatted(subject, target.id()));
-        if (available != null && extension.hasTables() && !available.equals(extension.version())) {
+        if (available != null && extension.hasTables()) {
             checkExtensionTables(subject, extension, available);
         }
         rejectIf(
@@ -157,13 +157,13 @@ final class Preflight {
                         .formatted(subject, target.id()));
     }
 
-    /** Returns the source's extensions whose tables may be different in the version that the target would create. */
+    /** Returns the source's extensions with tables, whose columns a user or another version can have changed. */
     static Set<String> extensionsToProbe(ServerInventory source, ServerInventory target) {
         Set<String> names = new TreeSet<>();
         for (Database database : source.databases()) {
             for (Extension extension : database.extensions()) {
-                String available = target.availableExtensions().get(extension.name());
-                if (!extension.columns().isEmpty() && available != null && !available.equals(extension.version())) {
+                if (!extension.columns().isEmpty()
+                        && target.availableExtensions().containsKey(extension.name())) {
                     names.add(extension.name());
                 }
             }
@@ -174,7 +174,8 @@ final class Preflight {
     /** Rows are replicated in both directions, so neither version may have a column that the other lacks. */
     private void checkExtensionTables(String subject, Extension extension, String available) {
         List<String> columns = target.server().probedExtensions().get(extension.name());
-        if (extension.columns().equals(columns)) {
+        boolean isSameVersion = available.equals(extension.version());
+        if (columns == null ? isSameVersion : columns.equals(extension.columns())) {
             return;
         }
         String reason = "its tables could not be compared";
@@ -185,11 +186,14 @@ final class Preflight {
                     column -> columns.contains(column) && extension.columns().contains(column));
             reason = "its tables differ in the columns " + different;
         }
+        String remedy = isSameVersion
+                ? "Undo your changes to these columns, or upgrade offline with pg_upgrade."
+                : "Run ALTER EXTENSION ... UPDATE on the source, or install the source's version on cluster "
+                        + target.id() + ".";
         obstacles.add(new UpgradeObstacle(
                 "extensions",
-                ("%s has version %s, and would get version %s, but %s. Run ALTER EXTENSION ... UPDATE on the source, or"
-                                + " install the source's version on cluster %s.")
-                        .formatted(subject, extension.version(), available, reason, target.id())));
+                "%s has version %s, and would be created with version %s, but %s. %s"
+                        .formatted(subject, extension.version(), available, reason, remedy)));
     }
 
     private static List<String> preloadedLibraries(Side side) {

@@ -163,7 +163,8 @@ class PreflightTest {
         ServerInventory newer = TARGET.withAvailableExtensions(Map.of("postgis", "3.6"));
         List<String> more = List.of(COLUMNS.getFirst(), "spatial_ref_sys.wkt text");
 
-        assertThat(Preflight.extensionsToProbe(SOURCE, TARGET)).isEmpty();
+        assertThat(Preflight.extensionsToProbe(SOURCE, TARGET.withAvailableExtensions(Map.of())))
+                .isEmpty();
         assertThat(Preflight.extensionsToProbe(SOURCE, newer)).containsExactly("postgis");
         assertThat(check(ROLE, newer.withProbedExtensions(Map.of("postgis", COLUMNS)))
                         .obstacles())
@@ -172,6 +173,16 @@ class PreflightTest {
                         .obstacles())
                 .singleElement()
                 .satisfies(obstacle -> assertThat(obstacle.message()).contains("[spatial_ref_sys.wkt text]"));
+    }
+
+    @Test
+    void rejectsAColumnThatWasChangedInTheTableOfAnExtension() {
+        ServerInventory target = TARGET.withProbedExtensions(Map.of("postgis", List.of("spatial_ref_sys.srid int2")));
+
+        assertThat(Preflight.extensionsToProbe(SOURCE, TARGET)).containsExactly("postgis");
+        assertThat(check(ROLE, target).obstacles())
+                .singleElement()
+                .satisfies(obstacle -> assertThat(obstacle.message()).contains("spatial_ref_sys.srid", "Undo"));
     }
 
     @Test

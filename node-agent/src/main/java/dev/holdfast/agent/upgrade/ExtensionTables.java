@@ -3,7 +3,9 @@ package dev.holdfast.agent.upgrade;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The tables that belong to an extension, whose rows are replicated like all others. {@code pg_dump} omits their
@@ -42,14 +44,15 @@ final class ExtensionTables {
             FROM tables JOIN pg_policy AS p ON polrelid = tables.oid""";
 
     /**
-     * Selects the table, a name and the definition of each key, index, trigger and replica identity, in the order of
-     * creation. The triggers that call an extension's function are left to its script.
+     * Selects the table, a name and the definition of each constraint, index, trigger and replica identity, in the
+     * order of creation. The triggers that call an extension's function are left to its script.
      */
     private static final String ADDITIONS = WITH_TABLES + """
             SELECT name, concat(name, ' ', object), statement FROM (
-                SELECT 1, name, CASE contype WHEN 'p' THEN 'primary key' ELSE 'index ' || conindid::regclass END,
+                SELECT CASE contype WHEN 'f' THEN 3 ELSE 1 END, name,
+                    CASE WHEN contype = 'p' THEN 'primary key' WHEN contype IN ('u', 'x') THEN 'index ' || conindid::regclass ELSE 'constraint ' || conname END,
                     format('ALTER TABLE %s ADD CONSTRAINT %I %s', name, conname, pg_get_constraintdef(k.oid))
-                FROM tables JOIN pg_constraint AS k ON conrelid = tables.oid WHERE contype IN ('p', 'u') AND conparentid = 0
+                FROM tables JOIN pg_constraint AS k ON conrelid = tables.oid WHERE contype IN ('p', 'u', 'x', 'c', 'f') AND conparentid = 0 AND conislocal
                 UNION ALL
                 SELECT 2, name, 'index ' || indexrelid::regclass, pg_get_indexdef(indexrelid)
                 FROM tables JOIN pg_index ON indrelid = tables.oid JOIN pg_class AS i ON i.oid = indexrelid
@@ -65,6 +68,16 @@ final class ExtensionTables {
                      WHERE indrelid = tables.oid AND indisreplident),
                     CASE relreplident WHEN 'd' THEN 'DEFAULT' WHEN 'f' THEN 'FULL' ELSE 'NOTHING' END) AS identity
             ) AS additions (rank, name, object, statement) ORDER BY rank""";
+
+    /** Selects a name and the statement of each default. The name includes the version of the extension. */
+    private static final String DEFAULTS = """
+            SELECT concat_ws(' ', attrelid::regclass, attname, extversion),
+                format('ALTER TABLE ONLY %s ALTER %I %s', attrelid::regclass, attname,
+                    coalesce('SET DEFAULT ' || pg_get_expr(adbin, adrelid), 'DROP DEFAULT'))
+            FROM pg_extension AS e JOIN pg_depend ON (refclassid, refobjid, deptype) = (e.tableoid, e.oid, 'e')
+                JOIN pg_class AS c ON (classid, objid) = (c.tableoid, c.oid) JOIN pg_attribute ON attrelid = c.oid
+                LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
+            WHERE relkind IN ('r', 'p') AND attnum > 0 AND NOT attisdropped AND attgenerated = '' AND attidentity = ''""";
 
     private static final String NAMES = WITH_TABLES + "SELECT name FROM tables";
 
@@ -86,13 +99,25 @@ final class ExtensionTables {
         }
     }
 
-    /** Adds the peer's keys, indexes, triggers and replica identities that the local tables lack. Can be repeated. */
+    /** Adds the peer's constraints, indexes, triggers and replica identities that the local tables lack. Can be repeated. */
     static void copyAdditions(AdminSession local, AdminSession peer) throws SQLException {
         List<String> existing =
                 local.rows(ADDITIONS).stream().map(row -> row.get(1)).toList();
         for (List<String> addition : ofCommonTables(peer.rows(ADDITIONS), local)) {
             if (!existing.contains(addition.get(1))) {
                 local.execute(addition.getLast());
+            }
+        }
+    }
+
+    /** Gives the local tables the peer's defaults, unless their extension has another version, which can have its own. */
+    static void copyDefaults(AdminSession local, AdminSession peer) throws SQLException {
+        Map<String, String> existing =
+                local.rows(DEFAULTS).stream().collect(Collectors.toMap(List::getFirst, List::getLast));
+        for (List<String> column : peer.rows(DEFAULTS)) {
+            String own = existing.get(column.getFirst());
+            if (own != null && !own.equals(column.getLast())) {
+                local.execute(column.getLast());
             }
         }
     }

@@ -73,6 +73,7 @@ final class SchemaCopy {
         new ExtensionOwners(local, task.peer(database)).copy();
         PredefinedPrivileges.copy(local, task.peer(database));
         ExtensionTables.copyRowSecurity(local, task.peer(database));
+        ExtensionTables.copyDefaults(local, task.peer(database));
         // pg_dump omits the triggers on the tables of extensions, and their rows come from the source too.
         guards.guardTables();
         guards.recordBaseline();
