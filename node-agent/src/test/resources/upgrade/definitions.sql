@@ -86,3 +86,17 @@ INSERT INTO no_columns DEFAULT VALUES;
 CREATE FOREIGN TABLE far (id int OPTIONS (column_name 'key')) SERVER remote;
 CREATE MATERIALIZED VIEW totals AS SELECT customer, count(*) FROM orders GROUP BY customer;
 CREATE UNIQUE INDEX ON totals (customer);
+
+-- Each built-in type as a column, an argument, a result and the base of a domain, because a version can rename it.
+RESET ROLE;
+CREATE SCHEMA types;
+CREATE TABLE types.columns (id int PRIMARY KEY);
+DO $$ DECLARE type record; BEGIN
+    FOR type IN SELECT typname, oid::regtype AS name FROM pg_type
+        WHERE oid < 10000 AND typtype IN ('b', 'r', 'm') AND typarray <> 0 AND typname !~ '^(reg|pg_|t?xid|aclitem|oid|tid|cid)'
+    LOOP
+        EXECUTE format('ALTER TABLE types.columns ADD %1$I %3$s, ADD %2$I %3$s[]; CREATE DOMAIN types.%2$I AS %3$s;
+            CREATE FUNCTION types.first(%3$s[]) RETURNS %3$s LANGUAGE sql AS ''SELECT $1[1]''',
+            'one_' || type.typname, 'all_' || type.typname, type.name);
+    END LOOP;
+END $$;

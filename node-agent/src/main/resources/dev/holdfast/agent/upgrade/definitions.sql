@@ -5,13 +5,16 @@
 -- in its own way, parsing them again can move casts and parentheses, and pg_dump does not keep some details, such as the
 -- order of inherited columns. Rare kinds of objects are described by their catalog rows, which count as expressions too.
 -- Row-level security, the replica identity and the privileges of ordinary roles must be equal even in an extension.
+--
+-- Of all built-in types, only json is printed differently: from PostgreSQL 17 on, it is neither quoted nor qualified.
 WITH input AS (SELECT ?::boolean AS has_maintain),
 members AS (SELECT objid FROM pg_depend WHERE deptype = 'e'),
 relations AS (SELECT tableoid, * FROM pg_class WHERE oid >= 16384 AND relpersistence <> 't' AND relnamespace <> 'pg_toast'::regnamespace),
 columns AS (
     SELECT attrelid, attnum, attacl, CASE relkind WHEN 'c' THEN reltype ELSE attrelid END AS parent,
         relkind NOT IN ('v', 'm') AND (relispartition OR attrelid NOT IN (SELECT inhrelid FROM pg_inherits)) AS is_exact,
-        ROW(rank() OVER (PARTITION BY attrelid ORDER BY attnum), format_type(atttypid, atttypmod), attcollation::regcollation,
+        ROW(rank() OVER (PARTITION BY attrelid ORDER BY attnum), replace(format_type(atttypid, atttypmod), '"json"', 'json'),
+            attcollation::regcollation,
             attnotnull, atthasdef, attgenerated, CASE WHEN NOT relispartition THEN attidentity END, nullif(attstattarget, -1),
             attoptions, ARRAY(SELECT unnest(attfdwoptions) ORDER BY 1))::text AS attributes,
         ROW(pg_get_expr(adbin, adrelid), attstorage, attcompression)::text AS expressions
@@ -72,12 +75,12 @@ objects (classid, objid, objsubid, parent, owner, acl, attributes, expressions) 
     UNION ALL
     SELECT tableoid, oid, 0, 0, proowner, coalesce(proacl, acldefault('f', proowner)),
         ROW(prokind, (SELECT lanname FROM pg_language WHERE oid = prolang), prosecdef, proleakproof, proisstrict, provolatile,
-            proparallel, prorettype::regtype, proretset, proargnames, prosrc, probin)::text,
+            proparallel, replace(prorettype::regtype::text, '"json"', 'json'), proretset, proargnames, prosrc, probin)::text,
         CASE prokind WHEN 'a' THEN (SELECT a::text FROM pg_aggregate AS a WHERE aggfnoid = p.oid) ELSE pg_get_functiondef(oid) END
     FROM pg_proc AS p WHERE oid >= 16384
     UNION ALL
     SELECT tableoid, oid, 0, 0, typowner, coalesce(typacl, acldefault('T', typowner)),
-        ROW(typtype, format_type(typbasetype, typtypmod), typnotnull, typcollation::regcollation,
+        ROW(typtype, replace(format_type(typbasetype, typtypmod), '"json"', 'json'), typnotnull, typcollation::regcollation,
             ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = t.oid ORDER BY enumsortorder),
             (SELECT rngsubtype::regtype FROM pg_range WHERE rngtypid = t.oid))::text,
         pg_get_expr(typdefaultbin, 0)
@@ -135,7 +138,7 @@ objects (classid, objid, objsubid, parent, owner, acl, attributes, expressions) 
     SELECT tableoid, oid, 0, 0, NULL, coalesce(proacl, acldefault('f', proowner)), NULL, NULL FROM pg_proc
     WHERE oid < 16384 AND (proacl IS NOT NULL OR pronamespace = to_regnamespace('information_schema'))),
 described AS (
-    SELECT o.*, type || ' ' || identity AS name, initprivs,
+    SELECT o.*, type || ' ' || regexp_replace(identity, '("pg_catalog"\.)?"json"', 'json', 'g') AS name, initprivs,
         classid <> 'pg_policy'::regclass AND (classid = 'pg_extension'::regclass
             OR objid < 16384 AND (classid <> 'pg_namespace'::regclass OR owner IS NULL)
             OR objid IN (SELECT * FROM members) OR parent IN (SELECT * FROM members)) AS predefined,
