@@ -55,6 +55,8 @@ final class SchemaArchive implements AutoCloseable {
                 List.of(
                         "--schema-only",
                         "--format=custom",
+                        // The source prints expressions, and does not know the key words of later versions.
+                        "--quote-all-identifiers",
                         "--no-subscriptions",
                         "--exclude-schema=holdfast_agent",
                         "--no-sync",
