@@ -95,6 +95,23 @@ class UpgradeCopyOnPostgresIT {
         }
     }
 
+    /** From PostgreSQL 16 on, {@code system_user} without quotes is a function. */
+    @Test
+    void keepsNamesThatHaveBecomeKeyWords(@TempDir Path directory) throws Exception {
+        try (UpgradeUnderTest from15 = new UpgradeUnderTest(directory, 15).start()) {
+            createDatabase(from15.source());
+            sql(from15.source(), SHOP, """
+                    CREATE TABLE logins (id int PRIMARY KEY, system_user text CHECK (system_user <> 'root'));
+                    CREATE FUNCTION parse(json text) RETURNS int LANGUAGE sql AS 'SELECT 1'""");
+
+            from15.copy();
+            from15.cutOver();
+
+            assertThatThrownBy(() -> sql(from15.target(), SHOP, "INSERT INTO logins VALUES (1, 'root')"))
+                    .hasMessageContaining("violates check constraint");
+        }
+    }
+
     private static void assertKeepsEveryKindOfObject(UpgradeUnderTest upgrade) throws Exception {
         sql(
                 upgrade.source(),
@@ -233,7 +250,24 @@ class UpgradeCopyOnPostgresIT {
 
         assertThat(onTarget("SELECT count(*) FROM small")).isEqualTo("2");
         upgrade.cutOver();
+        // Stands for what that version did not copy.
+        onSource(BYPASS + "COMMENT ON TABLE small IS 'Only on the source'");
         upgrade.rollBack();
+        assertThat(upgrade.tryRun(UpgradeTask.SYNCHRONIZE).detail()).contains("small (comment)");
+    }
+
+    @Test
+    void copiesEveryStateOfASequence() throws Exception {
+        onSource("""
+                CREATE SEQUENCE unused; CREATE SEQUENCE same; CREATE SEQUENCE used; CREATE SEQUENCE moved; CREATE SEQUENCE reset;
+                SELECT nextval('same'), nextval('used'), nextval('reset')""");
+        upgrade.copy();
+        onSource("SELECT nextval('used'), setval('moved', 7, false), setval('reset', 1, false)");
+
+        upgrade.cutOver();
+
+        assertThat(onTarget("""
+                SELECT concat_ws(' ', nextval('unused'), nextval('same'), nextval('used'), nextval('moved'), nextval('reset'))""")).isEqualTo("1 2 3 7 1");
     }
 
     @Test

@@ -88,13 +88,32 @@ final class DefinitionComparison {
         new Guards(task, task.local(database)).putState(ACCEPTED, digests);
     }
 
+    /**
+     * Fails if the subscriber differs from the serving cluster. Lets an upgrade that version 0.1.0 began return to the
+     * older server in any case, because that one has the definitions that the copy may have lost.
+     *
+     * @throws PostgresException with the names of the objects that differ
+     */
+    void requireEqual() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
+        if (acceptedDifferences().isEmpty()
+                && Catalog.majorVersion(task.local(database)) < Catalog.majorVersion(task.peer(database))) {
+            return;
+        }
+        Optional<String> differences = describeDifferences();
+        if (differences.isPresent()) {
+            throw new PostgresException(differences.get());
+        }
+    }
+
+    private Optional<String> acceptedDifferences() throws SQLException, PostgresException {
+        Optional<String> own = new Guards(task, task.local(database)).state(ACCEPTED);
+        return own.isPresent() ? own : new Guards(task, task.peer(database)).state(ACCEPTED);
+    }
+
     /** Returns a sentence that names the objects that differ, or empty if there are none. */
     Optional<String> describeDifferences()
             throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
-        Optional<String> recorded = new Guards(task, task.local(database)).state(ACCEPTED);
-        if (recorded.isEmpty()) {
-            recorded = new Guards(task, task.peer(database)).state(ACCEPTED);
-        }
+        Optional<String> recorded = acceptedDifferences();
         Set<String> accepted = Set.copyOf(List.of(recorded.orElse("").split(" ", -1)));
         Set<String> found = new LinkedHashSet<>();
         for (Difference difference : differences()) {

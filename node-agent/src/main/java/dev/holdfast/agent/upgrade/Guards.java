@@ -193,13 +193,9 @@ final class Guards {
         }
     }
 
-    /** Checks that the schema is the one that was copied, and that every table is guarded and published. */
-    void requireIntact(String database, String side) throws SQLException, UpgradeInvalidatedException {
-        if (!hasSameDefinitions() || !session.rows(UNGUARDED).isEmpty()) {
-            throw new UpgradeInvalidatedException(
-                    "The schema of database " + database + " was changed on the " + side
-                            + " by a command that bypassed the event triggers, such as REASSIGN OWNED. Logical replication does not carry such changes");
-        }
+    /** Returns whether the schema is the one that was copied, and every table is guarded and published. */
+    boolean areIntact() throws SQLException {
+        return hasSameDefinitions() && session.rows(UNGUARDED).isEmpty();
     }
 
     boolean isFenced() throws SQLException {

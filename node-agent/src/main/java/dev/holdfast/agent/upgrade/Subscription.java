@@ -20,6 +20,11 @@ final class Subscription {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    /** The launcher can wait for {@code wal_retrieve_retry_interval}, which is five seconds by default. */
+    private static final Duration WORKER_START = Duration.ofSeconds(7);
+
+    private static final Duration WORKER_POLL_INTERVAL = Duration.ofMillis(100);
     private static final int LOG_LINES = 40;
     private static final int MAX_WORKER_ERRORS = 5;
 
@@ -176,10 +181,22 @@ final class Subscription {
         }
     }
 
-    /** Checks that the apply worker is connected. */
-    void requireRunning() throws SQLException, PostgresException {
-        if (local.value("SELECT 1 FROM pg_stat_subscription WHERE received_lsn IS NOT NULL AND subid = " + OWN)
-                .isEmpty()) {
+    /** Checks that the apply worker is connected, and gives a new one the time to start. */
+    void awaitRunning() throws SQLException, PostgresException, InterruptedException {
+        BooleanSupplier isOver = task.deadline(WORKER_START);
+        while (!isRunning() && !isOver.getAsBoolean()) {
+            task.sleep(WORKER_POLL_INTERVAL);
+        }
+        requireRunning();
+    }
+
+    private boolean isRunning() throws SQLException {
+        return local.value("SELECT 1 FROM pg_stat_subscription WHERE received_lsn IS NOT NULL AND subid = " + OWN)
+                .isPresent();
+    }
+
+    private void requireRunning() throws SQLException, PostgresException {
+        if (!isRunning()) {
             throw new PostgresException("The subscription of database " + database + " is not running. " + lastError());
         }
     }

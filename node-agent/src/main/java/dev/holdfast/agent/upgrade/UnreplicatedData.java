@@ -3,6 +3,7 @@ package dev.holdfast.agent.upgrade;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -21,6 +22,9 @@ final class UnreplicatedData {
                     "search_path", "quote_all_identifiers", "IntervalStyle", "bytea_output", "lc_monetary")
             .map(name -> "SET LOCAL " + name + " TO DEFAULT")
             .collect(Collectors.joining("; "));
+
+    private static final String LAST_VALUES =
+            "SELECT name, pg_sequence_last_value(name::regclass) FROM unnest(?::text[]) AS name";
 
     private static final String REFRESHED = "refreshed ";
 
@@ -66,8 +70,7 @@ final class UnreplicatedData {
 
     /** Gives every sequence the exact state that it has on the publisher. */
     void copySequences() throws SQLException, PostgresException {
-        List<String> names =
-                local.values("SELECT oid::regclass FROM " + Catalog.USER_RELATIONS + " AS c WHERE relkind = 'S'");
+        List<String> names = sequencesThatMayDiffer();
         for (List<String> batch :
                 names.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {
             // pg_sequences hides the value of a sequence that was set but has not been used since.
@@ -86,6 +89,24 @@ final class UnreplicatedData {
                     FROM unnest(?::text[], ?::text[], ?::text[]) AS sequences (name, value, called)""", column(values, 0), column(values, 1), column(values, 2));
             local.execute("COMMIT");
         }
+    }
+
+    /** Planning a query on a sequence takes far longer than reading the last value, which only a used sequence has. */
+    private List<String> sequencesThatMayDiffer() throws SQLException, PostgresException {
+        List<String> all =
+                local.values("SELECT oid::regclass FROM " + Catalog.USER_RELATIONS + " AS c WHERE relkind = 'S'");
+        List<String> names = new ArrayList<>();
+        for (List<String> batch :
+                all.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {
+            Object parameter = batch.toArray(String[]::new);
+            Set<List<String>> own = Set.copyOf(local.rows(LAST_VALUES, parameter));
+            for (List<String> sequence : task.peer(database).rows(LAST_VALUES, parameter)) {
+                if (sequence.getLast().isEmpty() || !own.contains(sequence)) {
+                    names.add(sequence.getFirst());
+                }
+            }
+        }
+        return names;
     }
 
     private static String[] column(List<List<String>> rows, int index) {

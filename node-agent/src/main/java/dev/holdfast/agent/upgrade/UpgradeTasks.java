@@ -163,7 +163,7 @@ final class UpgradeTasks {
         requireSameDatabases();
         task.forEachDatabase(database -> {
             lag.accumulate(requireReplicable(database));
-            new Subscription(task, database).requireRunning();
+            new Subscription(task, database).awaitRunning();
             // Nearly current values limit the damage if the publisher is lost.
             new UnreplicatedData(task, database).copySequences();
         });
@@ -191,10 +191,7 @@ final class UpgradeTasks {
         new GlobalObjects(task).copy();
         task.forEachDatabase(database -> {
             requireReplicable(database);
-            Optional<String> differences = new DefinitionComparison(task, database).describeDifferences();
-            if (differences.isPresent()) {
-                throw new PostgresException(differences.get());
-            }
+            new DefinitionComparison(task, database).requireEqual();
             guards(database).acceptRepairs();
             new Guards(task, task.peer(database)).acceptRepairs();
             // An application can refresh a view again while this cluster is refreshing it.
@@ -295,18 +292,24 @@ final class UpgradeTasks {
             throw new UpgradeInvalidatedException(
                     "Database " + database + " on the serving cluster has no schema " + NAME);
         }
-        try {
-            guards(database).requireIntact(database, "subscriber");
-            publisher.requireIntact(database, "serving cluster");
-        } catch (UpgradeInvalidatedException e) {
+        Optional<AdminSession> changed = task
+                .inParallel(
+                        List.of(task.local(database), peer),
+                        session -> new Guards(task, session).areIntact()
+                                ? Optional.<AdminSession>empty()
+                                : Optional.of(session))
+                .stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+        if (changed.isPresent()) {
             // Finding the objects would prolong the pause.
-            if (task.request().task() == UpgradeTask.CATCH_UP) {
-                throw e;
-            }
-            throw new UpgradeInvalidatedException(e.getMessage() + ". "
-                    + new DefinitionComparison(task, database)
-                            .describeDifferences()
-                            .orElse(""));
+            Optional<String> differences = task.request().task() == UpgradeTask.CATCH_UP
+                    ? Optional.empty()
+                    : new DefinitionComparison(task, database).describeDifferences();
+            throw new UpgradeInvalidatedException("The schema of database " + database + " was changed on the "
+                    + (changed.get().equals(peer) ? "serving cluster" : "subscriber")
+                    + " by a command that bypassed the event triggers, such as REASSIGN OWNED. Logical replication does"
+                    + " not carry such changes. " + differences.orElse(""));
         }
         List<UpgradeObstacle> obstacles = new ArrayList<>(Obstacles.ofPublisher(peer, database));
         obstacles.addAll(Obstacles.ofSubscriber(task.local(database), database));
