@@ -80,15 +80,19 @@ final class SchemaCopy {
         guards.fence();
     }
 
-    /** {@code pg_dump} neither creates nor drops this schema. */
+    /** {@code pg_dump} neither creates nor drops this schema. When it quotes all names, it does not remove its comment. */
     private static void matchPublicSchema(AdminSession local, AdminSession peer) throws SQLException {
         if (peer.value(HAS_PUBLIC_SCHEMA).isEmpty()) {
             local.execute("DROP SCHEMA IF EXISTS public");
-        } else if (local.value(HAS_PUBLIC_SCHEMA).isEmpty()) {
-            local.execute("""
-                    CREATE SCHEMA public AUTHORIZATION pg_database_owner; GRANT USAGE ON SCHEMA public TO PUBLIC;
-                    COMMENT ON SCHEMA public IS 'standard public schema'""");
+            return;
         }
+        if (local.value(HAS_PUBLIC_SCHEMA).isEmpty()) {
+            local.execute(
+                    "CREATE SCHEMA public AUTHORIZATION pg_database_owner; GRANT USAGE ON SCHEMA public TO PUBLIC");
+        }
+        String comment = peer.value("SELECT obj_description('public'::regnamespace, 'pg_namespace')")
+                .orElse("");
+        local.execute("COMMENT ON SCHEMA public IS " + local.literal(comment));
     }
 
     /** Creates the indexes, constraints and comments that the database lacks. Continues after an interruption. */
