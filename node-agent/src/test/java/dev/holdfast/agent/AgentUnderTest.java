@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -246,6 +247,17 @@ final class AgentUnderTest implements AutoCloseable {
         if (Files.exists(data().resolve("postmaster.pid"))) {
             signal("CONT"); // A stopped process would not exit.
             signal("QUIT");
+        }
+        // An asynchronous archive-push outlives the server, and would write to the directory while JUnit deletes it.
+        ProcessHandle.allProcesses().filter(this::isOwnPgBackRest).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private boolean isOwnPgBackRest(ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/environ"), StandardCharsets.ISO_8859_1)
+                    .contains("PGBACKREST_PG1_PATH=" + data() + "\0");
+        } catch (IOException _) {
+            return false; // It has ended, or belongs to another user.
         }
     }
 
