@@ -30,6 +30,9 @@ import java.util.function.Predicate;
  */
 final class UpgradeCalls {
 
+    /** Precedes the reason in the progress of the waiting step while its checks fail. */
+    static final String STALLED = "The listeners cannot be moved now: ";
+
     /** Giving up discards the copy, so a host gets the time to restart. */
     private static final Limits COPY_LIMITS = new Limits(Duration.ofMinutes(1), Duration.ofMinutes(10));
 
@@ -191,12 +194,7 @@ final class UpgradeCalls {
             progress.put(step.id(), new Progress(detail, FailureHistory.NONE, now() + MONITOR_INTERVAL.toNanos()));
             return Optional.empty();
         };
-        return replicate(
-                step,
-                UpgradeTask.MONITOR,
-                MONITOR_LIMITS,
-                report,
-                detail -> report.apply("The listeners cannot be moved now: " + detail));
+        return replicate(step, UpgradeTask.MONITOR, MONITOR_LIMITS, report, detail -> report.apply(STALLED + detail));
     }
 
     Optional<StepResult> cleanUp(OperationStep step, ClusterId cluster, UpgradeTask task) {

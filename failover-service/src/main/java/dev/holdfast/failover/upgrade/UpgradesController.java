@@ -201,7 +201,12 @@ class UpgradesController {
                 UpgradeStore.upgradeOf(store.read(view -> UpgradeOperations.requireActive(view, id)))));
         return steer(id, body, write, (change, upgrade) -> {
             var moving = UpgradeOperations.moveListeners(change, upgrade, kind, body, caller);
-            requireNone(differences.get(), "The listeners of cluster " + id + " cannot be moved");
+            String refusal = "The listeners of cluster " + id + " cannot be moved";
+            requireNone(differences.get(), refusal);
+            // The last check may precede a repair, and a real request checks again.
+            if (write.dryRun()) {
+                requireNone(UpgradeOperations.findStall(upgrade), refusal);
+            }
             return moving;
         });
     }

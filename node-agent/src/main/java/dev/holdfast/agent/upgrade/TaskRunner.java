@@ -30,6 +30,9 @@ final class TaskRunner {
     private static final Duration WAIT = Duration.ofSeconds(1);
     private static final int MAX_DETAIL_LENGTH = 2000;
 
+    /** Nobody watches the monitor, which runs for days, so its failures are a problem of the node. */
+    private static final String FOLLOWING = "follow the serving cluster of an upgrade, so the listeners cannot move";
+
     private record Run(TaskContext context, Thread thread, CompletableFuture<UpgradeTaskStatus> result) {}
 
     private final LocalServer server;
@@ -113,9 +116,15 @@ final class TaskRunner {
 
     private synchronized UpgradeTaskStatus release(TaskContext context, UpgradeTaskStatus result) {
         UpgradeTask task = context.request().task();
+        boolean isCurrent = current.filter(run -> run.context().equals(context)).isPresent();
+        if (result.state() == State.SUCCEEDED) {
+            server.problems().clear(FOLLOWING);
+        } else if (task == UpgradeTask.MONITOR && isCurrent) {
+            server.problems().recordFailure(FOLLOWING, result.detail());
+        }
         if (result.state() == State.SUCCEEDED
                 && (task == UpgradeTask.SYNCHRONIZE || task == UpgradeTask.CATCH_UP)
-                && current.filter(run -> run.context().equals(context)).isPresent()) {
+                && isCurrent) {
             warm = Optional.of(context);
         } else {
             context.close();

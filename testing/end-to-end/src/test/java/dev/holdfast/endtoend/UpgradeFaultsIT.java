@@ -135,6 +135,10 @@ class UpgradeFaultsIT {
     void fencesOpenTransactionsAndRefusesLargeObjects() throws Exception {
         JsonNode upgrade = prepare();
         clusters.asApplication("shop", "SELECT lo_create(4711)");
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThatThrownBy(() -> clusters.control().post(UPGRADES + "/cutover?dryRun=true"))
+                                .hasMessageContaining("large objects (1)"));
         JsonNode refused = clusters.awaitRest(request("cutover", "{}"), TIMEOUT);
         assertServing(BLUE, refused);
         assertThat(refused.toString()).contains("large objects (1) are not replicated");
