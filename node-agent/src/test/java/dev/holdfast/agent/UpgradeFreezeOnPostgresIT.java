@@ -161,6 +161,51 @@ class UpgradeFreezeOnPostgresIT {
     }
 
     @Test
+    void rejectsMaterializedViewsThatDependOnASession() throws Exception {
+        asApp(upgrade.source(), """
+                CREATE TABLE invoices (id int PRIMARY KEY, tenant int);
+                ALTER TABLE invoices ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
+                CREATE POLICY tenant ON invoices USING (tenant = current_setting('app.tenant')::int);
+                CREATE FUNCTION tenant() RETURNS text LANGUAGE sql AS $$SELECT current_setting('app.tenant', true)$$;
+                SET app.tenant = 1; CREATE VIEW called AS SELECT tenant();
+                CREATE MATERIALIZED VIEW by_policy AS SELECT * FROM invoices;
+                CREATE MATERIALIZED VIEW by_function AS SELECT * FROM called;
+                CREATE MATERIALIZED VIEW harmless AS SELECT current_setting('block_size')""");
+
+        assertThat(UpgradeUnderTest.inspect(upgrade.source()).obstacles())
+                .singleElement()
+                .satisfies(obstacle ->
+                        assertThat(obstacle.message()).contains("views public.by_function, public.by_policy depend"));
+
+        asApp(upgrade.source(), """
+                REFRESH MATERIALIZED VIEW by_policy WITH NO DATA; REFRESH MATERIALIZED VIEW by_function WITH NO DATA""");
+        upgrade.copy();
+    }
+
+    @Test
+    void namesWhatKeepsTheListenersFromMoving() throws Exception {
+        asApp(upgrade.source(), """
+                CREATE TABLE divisors (id int PRIMARY KEY); CREATE MATERIALIZED VIEW ratios AS SELECT 1 / id FROM divisors""");
+        upgrade.copy();
+
+        asApp(upgrade.source(), "REFRESH MATERIALIZED VIEW ratios; INSERT INTO divisors VALUES (0)");
+        assertThat(upgrade.tryRun(UpgradeTask.SYNCHRONIZE).detail()).contains("ratios", "division by zero");
+        asApp(upgrade.source(), "DELETE FROM divisors");
+        upgrade.cutOver();
+
+        upgrade.target().sql("ALTER ROLE app SET enable_distinct_reordering = off");
+        assertThat(upgrade.tryRun(UpgradeTask.MONITOR).detail()).contains("Cannot copy", "app");
+        assertThat(problemsOf(upgrade.source())).contains("so the listeners cannot move");
+        upgrade.target().sql("ALTER ROLE app RESET enable_distinct_reordering");
+        upgrade.run(UpgradeTask.MONITOR);
+        assertThat(problemsOf(upgrade.source())).doesNotContain("so the listeners cannot move");
+    }
+
+    private static String problemsOf(AgentUnderTest agent) {
+        return agent.report().exposure().conditions().problems().toString();
+    }
+
+    @Test
     void rejectsValuesThatBelongToOneServer() throws Exception {
         asApp(upgrade.source(), """
                 CREATE DOMAIN place AS xid8; CREATE TYPE progress AS (name text, seen place[]);

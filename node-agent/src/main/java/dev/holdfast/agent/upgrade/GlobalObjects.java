@@ -59,8 +59,15 @@ final class GlobalObjects {
                         + " after copying them. Check whether the clusters declare different roles");
             }
             guards.begin();
-            // The server stores a search path in the quoting that the session uses.
-            local.execute("SET LOCAL quote_all_identifiers = off; " + String.join(";\n", statements) + "; COMMIT");
+            try {
+                // The server stores a search path in the quoting that the session uses.
+                local.execute("SET LOCAL quote_all_identifiers = off; " + String.join(";\n", statements) + "; COMMIT");
+            } catch (SQLException e) {
+                throw new PostgresException(
+                        "Cannot copy " + describe(existing, wanted) + " to PostgreSQL " + Catalog.majorVersion(local)
+                                + ". Undo on the serving cluster what that version lacks. " + e.getMessage(),
+                        e);
+            }
         }
     }
 

@@ -69,6 +69,31 @@ final class Obstacles {
                 AND conname = format('%%s_%%s_not_null',
                     left(relname, greatest(27, 53 - length(attname))), left(attname, greatest(26, 53 - length(relname))))""".formatted(Catalog.USER_RELATIONS);
 
+    /**
+     * Selects the populated materialized views that read a custom parameter which no default of the server or a database
+     * sets: in their own query, in that of a view, in a policy that applies to them, or in a function that these call.
+     */
+    private static final String VIEWS_WITH_SESSION_SETTINGS = """
+            WITH RECURSIVE inputs (view, class, object) AS (
+                SELECT oid, tableoid, oid FROM pg_class WHERE relkind = 'm' AND relispopulated
+                UNION
+                SELECT view, next.* FROM inputs, LATERAL (
+                    SELECT tableoid, oid FROM pg_rewrite WHERE class = 'pg_class'::regclass AND ev_class = object AND rulename = '_RETURN'
+                    UNION ALL
+                    SELECT p.tableoid, p.oid FROM pg_policy AS p JOIN pg_class AS t ON t.oid = polrelid
+                        JOIN pg_class AS v ON v.oid = view JOIN pg_roles AS owner ON owner.oid = v.relowner
+                    WHERE class = 'pg_class'::regclass AND polrelid = object AND polcmd IN ('r', '*') AND t.relrowsecurity
+                        AND (t.relforcerowsecurity OR t.relowner <> v.relowner) AND NOT rolsuper AND NOT rolbypassrls
+                        AND EXISTS (SELECT FROM unnest(polroles) AS id WHERE CASE id WHEN 0 THEN true ELSE pg_has_role(owner.oid, id, 'USAGE') END)
+                    UNION ALL
+                    SELECT refclassid, refobjid FROM pg_depend WHERE (classid, objid) = (class, object) AND class <> 'pg_class'::regclass) AS next)
+            SELECT DISTINCT view::regclass::text FROM inputs, regexp_matches(CASE class
+                    WHEN 'pg_rewrite'::regclass THEN pg_get_ruledef(object)
+                    WHEN 'pg_policy'::regclass THEN (SELECT pg_get_expr(polqual, polrelid) FROM pg_policy WHERE oid = object)
+                    WHEN 'pg_proc'::regclass THEN (SELECT prosrc FROM pg_proc WHERE oid = object) END,
+                'current_setting"?\\s*\\(\\s*''(\\w+\\.[\\w.]+)', 'gi') AS setting
+            WHERE current_setting(setting[1], true) IS NULL""";
+
     private static final Rule LARGE_OBJECTS = new Rule(
             "large-objects",
             "SELECT count(*) FROM pg_largeobject_metadata HAVING count(*) > 0",
@@ -118,7 +143,7 @@ final class Obstacles {
             new Rule(
                     "unlogged-tables",
                     TABLES + "relpersistence = 'u' AND relkind IN ('r', 'S')",
-                    "%s: unlogged, and therefore not replicated. Run ALTER TABLE ... SET LOGGED, which locks and rewrites the table, "
+                    "%s: unlogged, and therefore not replicated. Run ALTER TABLE or ALTER SEQUENCE ... SET LOGGED, which locks and rewrites it, "
                             + OFFLINE),
             LARGE_OBJECTS,
             new Rule(
@@ -140,6 +165,12 @@ final class Obstacles {
                     "the columns %s store positions in this server's history, such as transaction IDs. The other cluster"
                             + " has its own counters, so readers of an outbox or event store would skip rows. Upgrade offline"
                             + " with pg_upgrade, which keeps the counters"),
+            new Rule(
+                    "materialized-views",
+                    VIEWS_WITH_SESSION_SETTINGS,
+                    "the rows of the materialized views %s depend on a setting of the session that refreshed them, so the"
+                            + " upgrade cannot compute them. Empty them with REFRESH MATERIALIZED VIEW ... WITH NO DATA"
+                            + " until the upgrade has ended, " + OFFLINE),
             new Rule(
                     "replica-triggers",
                     """

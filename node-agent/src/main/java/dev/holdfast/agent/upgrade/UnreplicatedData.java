@@ -60,9 +60,17 @@ final class UnreplicatedData {
         for (List<String> view : pending) {
             task.report("Refreshing the materialized views of database " + database + ".");
             boolean populated = view.get(2).equals("t");
-            local.execute("BEGIN; " + DEFAULT_SETTINGS + "; SET LOCAL TimeZone = " + local.literal(view.get(3))
-                    + "; REFRESH MATERIALIZED VIEW " + view.getFirst() + (populated ? "" : " WITH NO DATA")
-                    + "; COMMIT");
+            try {
+                local.execute("BEGIN; " + DEFAULT_SETTINGS + "; SET LOCAL TimeZone = " + local.literal(view.get(3))
+                        + "; REFRESH MATERIALIZED VIEW " + view.getFirst() + (populated ? "" : " WITH NO DATA")
+                        + "; COMMIT");
+            } catch (SQLException e) {
+                throw new SQLException(
+                        "Cannot refresh the materialized view " + view.getFirst() + ". Correct its input, or refresh it"
+                                + " WITH NO DATA on the serving cluster. " + e.getMessage(),
+                        e.getSQLState(),
+                        e);
+            }
             guards.putState(REFRESHED + view.getFirst(), view.get(1));
         }
         return !pending.isEmpty();
