@@ -1,5 +1,6 @@
 package dev.holdfast.failover.upgrade;
 
+import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.api.upgrade.UpgradeTask;
 import dev.holdfast.failover.upgrade.decision.FailureHistory;
 import dev.holdfast.failover.upgrade.decision.FailureHistory.Limits;
@@ -14,6 +15,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.operation.polling.PolledStep;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.time.Duration;
@@ -31,7 +33,7 @@ import java.util.function.Predicate;
 final class UpgradeCalls {
 
     /** Precedes the reason in the progress of the waiting step while its checks fail. */
-    static final String STALLED = "The listeners cannot be moved now: ";
+    private static final String STALLED = "The listeners cannot be moved now: ";
 
     /** Giving up discards the copy, so a host gets the time to restart. */
     private static final Limits COPY_LIMITS = new Limits(Duration.ofMinutes(1), Duration.ofMinutes(10));
@@ -195,6 +197,16 @@ final class UpgradeCalls {
             return Optional.empty();
         };
         return replicate(step, UpgradeTask.MONITOR, MONITOR_LIMITS, report, detail -> report.apply(STALLED + detail));
+    }
+
+    /** Returns why the last check of {@link #monitor} on any replica has failed, or nothing if it has passed. */
+    static List<UpgradeObstacle> findStall(Operation operation) {
+        return operation.steps().stream()
+                .filter(step -> !step.state().isFinal())
+                .map(step -> step.detail().split(STALLED, 2))
+                .filter(parts -> parts.length == 2)
+                .map(parts -> new UpgradeObstacle("replication", parts[1]))
+                .toList();
     }
 
     Optional<StepResult> cleanUp(OperationStep step, ClusterId cluster, UpgradeTask task) {

@@ -2,7 +2,6 @@ package dev.holdfast.failover.upgrade;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.failover.upgrade.decision.Upgrade;
@@ -142,16 +141,6 @@ final class UpgradeOperations {
                 Operations.approve(change, operation.with(operation.state(), steps), Optional.empty(), operator);
         UpgradeStore.publishHolds(change, UpgradeStore.snapshot(change, approved));
         return approved;
-    }
-
-    /** Returns why the last check of a waiting upgrade has failed, or nothing if it has passed. */
-    static List<UpgradeObstacle> findStall(Operation operation) {
-        return operation.steps().stream()
-                .filter(step -> !step.state().isFinal())
-                .map(step -> step.detail().split(UpgradeCalls.STALLED, 2))
-                .filter(parts -> parts.length == 2)
-                .map(parts -> new UpgradeObstacle("replication", parts[1]))
-                .toList();
     }
 
     /** Lets an upgrade end whose target is serving. */

@@ -205,7 +205,7 @@ class UpgradesController {
             requireNone(differences.get(), refusal);
             // The last check may precede a repair, and a real request checks again.
             if (write.dryRun()) {
-                requireNone(UpgradeOperations.findStall(upgrade), refusal);
+                requireNone(UpgradeCalls.findStall(upgrade), refusal);
             }
             return moving;
         });

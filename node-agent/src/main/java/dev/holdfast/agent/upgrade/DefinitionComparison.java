@@ -95,11 +95,12 @@ final class DefinitionComparison {
      * @throws PostgresException with the names of the objects that differ
      */
     void requireEqual() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
-        if (acceptedDifferences().isEmpty()
+        Optional<String> recorded = acceptedDifferences();
+        if (recorded.isEmpty()
                 && Catalog.majorVersion(task.local(database)) < Catalog.majorVersion(task.peer(database))) {
             return;
         }
-        Optional<String> differences = describeDifferences();
+        Optional<String> differences = describeDifferences(recorded);
         if (differences.isPresent()) {
             throw new PostgresException(differences.get());
         }
@@ -113,7 +114,11 @@ final class DefinitionComparison {
     /** Returns a sentence that names the objects that differ, or empty if there are none. */
     Optional<String> describeDifferences()
             throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
-        Optional<String> recorded = acceptedDifferences();
+        return describeDifferences(acceptedDifferences());
+    }
+
+    private Optional<String> describeDifferences(Optional<String> recorded)
+            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
         Set<String> accepted = Set.copyOf(List.of(recorded.orElse("").split(" ", -1)));
         Set<String> found = new LinkedHashSet<>();
         for (Difference difference : differences()) {

@@ -292,6 +292,18 @@ final class UpgradeTasks {
             throw new UpgradeInvalidatedException(
                     "Database " + database + " on the serving cluster has no schema " + NAME);
         }
+        requireUnchangedSchemas(database);
+        List<UpgradeObstacle> obstacles = new ArrayList<>(Obstacles.ofPublisher(peer, database));
+        obstacles.addAll(Obstacles.ofSubscriber(task.local(database), database));
+        if (!obstacles.isEmpty()) {
+            throw new PostgresException(Obstacles.describe(obstacles));
+        }
+        return lag;
+    }
+
+    private void requireUnchangedSchemas(String database)
+            throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException {
+        AdminSession peer = task.peer(database);
         Optional<AdminSession> changed = task
                 .inParallel(
                         List.of(task.local(database), peer),
@@ -311,11 +323,5 @@ final class UpgradeTasks {
                     + " by a command that bypassed the event triggers, such as REASSIGN OWNED. Logical replication does"
                     + " not carry such changes. " + differences.orElse(""));
         }
-        List<UpgradeObstacle> obstacles = new ArrayList<>(Obstacles.ofPublisher(peer, database));
-        obstacles.addAll(Obstacles.ofSubscriber(task.local(database), database));
-        if (!obstacles.isEmpty()) {
-            throw new PostgresException(Obstacles.describe(obstacles));
-        }
-        return lag;
     }
 }
