@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -114,7 +115,9 @@ class StoreInterruptionIT {
     }
 
     private static void changeAdminState(ControlApi control, String action, String expected) {
-        JsonNode operation = repeat(() -> control.post("/api/v1/nodes/node-1/" + action, "{}"));
+        // A session that ends during its commit causes a 503 although the operation has started.
+        UUID key = UUID.randomUUID();
+        JsonNode operation = repeat(() -> control.post("/api/v1/nodes/node-1/" + action, "{}", key));
         String path = "/api/v1/operations/" + operation.path("id").asString();
         JsonNode ended = await().atMost(TIMEOUT)
                 .until(() -> repeat(() -> control.get(path)), current -> current.hasNonNull("endedAt"));
@@ -127,7 +130,8 @@ class StoreInterruptionIT {
     private static void switchOver(RunningQuickstart quickstart) {
         DatabaseControl database = quickstart.databaseControl();
         String former = repeat(database::primaryNode);
-        repeat(() -> quickstart.control().post(DatabaseControl.CLUSTER + "/switchover"));
+        UUID key = UUID.randomUUID();
+        repeat(() -> quickstart.control().post(DatabaseControl.CLUSTER + "/switchover", "{}", key));
         database.awaitPrimaryReplaced(former, TIMEOUT);
         database.awaitHealthy(TIMEOUT);
     }
