@@ -6,9 +6,18 @@ import com.jayway.jsonpath.PathNotFoundException;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.check.HttpCheck;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,11 +64,45 @@ final class HttpExpectation {
         return ProbeOutput.success(detail);
     }
 
-    /** @param output the result for the status and headers */
-    ProbeOutput evaluateBody(ProbeOutput output, String body) {
-        return findMismatch(body)
-                .map(mismatch -> ProbeOutput.unexpected(output.detail() + ", but " + mismatch))
+    /**
+     * @param output the result for the status and headers
+     * @param encoding the value of {@code Content-Encoding}, or empty
+     */
+    ProbeOutput evaluateBody(ProbeOutput output, byte[] body, String encoding) {
+        Optional<String> mismatch;
+        try {
+            mismatch = findMismatch(decode(body, encoding));
+        } catch (IOException e) {
+            mismatch = Optional.of("the body cannot be decoded: " + e.getMessage());
+        }
+        return mismatch.map(text -> ProbeOutput.unexpected(output.detail() + ", but " + text))
                 .orElse(output);
+    }
+
+    /** Returns the start of the decoded body (RFC 9110, section 8.4.1). */
+    private static String decode(byte[] body, String encoding) throws IOException {
+        InputStream raw = new ByteArrayInputStream(body);
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        try (InputStream decoded = switch (encoding.strip().toLowerCase(Locale.ROOT)) {
+            case "", "identity" -> raw;
+            case "gzip", "x-gzip" -> new GZIPInputStream(raw);
+            case "deflate" -> new InflaterInputStream(raw);
+            default ->
+                throw new IOException("Content-Encoding is " + ProbeOutput.quoteExcerpt(encoding)
+                        + "; allow only gzip or deflate in the check's Accept-Encoding");
+        }) {
+            byte[] buffer = new byte[4096];
+            int limit = Math.max(body.length, ProbeConnection.BODY_LIMIT);
+            for (int read = decoded.read(buffer); read > 0 && text.size() < limit; read = decoded.read(buffer)) {
+                text.write(buffer, 0, read);
+            }
+        } catch (EOFException e) {
+            // Only the start of a large body was received.
+            if (body.length < ProbeConnection.BODY_LIMIT) {
+                throw new IOException("it is incomplete", e);
+            }
+        }
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     private Optional<String> findMismatch(String text) {

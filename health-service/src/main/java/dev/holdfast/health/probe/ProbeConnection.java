@@ -1,6 +1,5 @@
 package dev.holdfast.health.probe;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.buffer.ByteBuf;
@@ -10,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -34,7 +34,7 @@ import reactor.core.scheduler.Schedulers;
 final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Reading this many bytes of a response is enough to show that the node can complete one. */
-    private static final int BODY_LIMIT = 64 * 1024;
+    static final int BODY_LIMIT = 64 * 1024;
 
     /** Matching long bodies against complex patterns is slow and must not block the event loops. */
     private static final Scheduler BODY_SCHEDULER = Schedulers.boundedElastic();
@@ -54,6 +54,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
     private ProbeOutput head;
 
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private String encoding = "";
 
     /** The state of the check in flight. {@link #state} is that of the check that opened the connection. */
     private ConnectionState current;
@@ -77,7 +78,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** The evaluated status and headers, and as much of the body as the check needs. */
-    private record Response(ProbeOutput output, ByteArrayOutputStream body) {}
+    private record Response(ProbeOutput output, ByteArrayOutputStream body, String encoding) {}
 
     ConnectionState state() {
         return state;
@@ -106,7 +107,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
         return expected.readsBody()
                 ? response.publishOn(BODY_SCHEDULER)
                         .map(read ->
-                                expected.evaluateBody(read.output(), read.body().toString(UTF_8)))
+                                expected.evaluateBody(read.output(), read.body().toByteArray(), read.encoding()))
                 : response.map(Response::output);
     }
 
@@ -163,6 +164,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         ProbeOutput output = expected.evaluate(status.code(), response.headers());
         head = output;
+        encoding = response.headers().get(HttpHeaderNames.CONTENT_ENCODING, "");
         keepAlive = HttpUtil.isKeepAlive(response) && status.codeClass() != HttpStatusClass.INFORMATIONAL;
         if (!output.outcome().isSuccess()) {
             keepAlive = false;
@@ -191,7 +193,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (!pooled) {
             close();
         }
-        caller.success(new Response(output, body));
+        caller.success(new Response(output, body, encoding));
     }
 
     private void fail(Throwable failure) {

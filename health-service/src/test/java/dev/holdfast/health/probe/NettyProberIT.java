@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdfast.api.VisibleText;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.check.HealthCheckBuilder;
@@ -36,6 +37,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -159,6 +161,21 @@ class NettyProberIT {
         ProbeResult result = probe(port, check(CheckType.HTTP, "/", "200", true, SHORT_TIMEOUT));
         assertThat(result.outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
         assertThat(result.detail()).contains("200", "body");
+    }
+
+    @Test
+    void matchesTheTextOfACompressedBody() throws IOException {
+        int port = serve(exchange -> {
+            exchange.getResponseHeaders().set("Content-Encoding", "gzip");
+            exchange.sendResponseHeaders(200, 0);
+            try (OutputStream body = new GZIPOutputStream(exchange.getResponseBody())) {
+                body.write("status: UP".getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        HealthCheck check = HoldfastJson.yamlMapper()
+                .readValue("{timeout: 20s, interval: 30s, http: {expectedText: UP}}", HealthCheck.class);
+
+        assertThat(probe(port, check).outcome()).isEqualTo(ProbeOutcome.SUCCESS);
     }
 
     @Test
