@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes the instance count for one application in one region, like the Kubernetes Horizontal Pod Autoscaler: in
  * proportion to the ratio of each metric to its target. Scales up immediately, and scales down only after the
- * stabilization window, for which it retains recent recommendations. Not thread-safe.
+ * stabilization window, for which it retains recent recommendations. One step removes at most half of the instances.
+ * Not thread-safe.
  */
 public final class ScalingDecider {
 
@@ -28,6 +29,9 @@ public final class ScalingDecider {
 
     /** One step can double the count or add this many instances, whichever is greater. */
     private static final int MIN_SCALE_UP_LIMIT = 4;
+
+    /** Latency stays low until the instances are nearly saturated, so it alone removes at most this part of them. */
+    private static final int LATENCY_STEP_DIVISOR = 10;
 
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -58,7 +62,11 @@ public final class ScalingDecider {
                 .max(Comparator.comparingDouble(Target::ratio))
                 .orElse(Target.NONE);
         int desired = scaling.clamp(worst.isMet() ? nodes : (int) Math.ceil(nodes * worst.ratio()));
-        boolean mayNeedMore = scaling.nodeRate().isPresent() && !inputs.isRateComplete();
+        if (scaling.nodeRate().isEmpty() && scaling.cpu().isEmpty()) {
+            desired = Math.max(desired, nodes - Math.max(1, nodes / LATENCY_STEP_DIVISOR));
+        }
+        boolean mayNeedMore = (scaling.nodeRate().isPresent() && !inputs.isRateComplete())
+                || (scaling.cpu().isPresent() && inputs.cpu().isEmpty());
         int recommended = mayNeedMore ? Math.max(desired, nodes) : desired;
         Instant oldest = now.minus(scaling.stabilizationWindow());
         recommendations.removeIf(earlier -> earlier.at().isBefore(oldest));
@@ -79,7 +87,7 @@ public final class ScalingDecider {
                 && !inCooldown
                 && !hasUnreadyInstances;
         return shouldScaleDown
-                ? new Decision(stabilized, Optional.of(worst.description()))
+                ? new Decision(Math.max(stabilized, Math.ceilDiv(nodes, 2)), Optional.of(worst.description()))
                 : new Decision(nodes, Optional.empty());
     }
 

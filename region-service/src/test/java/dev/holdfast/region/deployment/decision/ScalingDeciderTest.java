@@ -78,6 +78,8 @@ class ScalingDeciderTest {
         simulation.run(299, _ -> 300);
         assertThat(simulation.nodes).isEqualTo(10);
         simulation.run(5, _ -> 300);
+        assertThat(simulation.nodes).isEqualTo(5);
+        simulation.run(15, _ -> 300);
         assertThat(simulation.nodes).isEqualTo(3);
         simulation.run(1000, _ -> 0);
         assertThat(simulation.nodes).isEqualTo(2);
@@ -112,7 +114,7 @@ class ScalingDeciderTest {
         simulation.run(299, _ -> 100);
         assertThat(simulation.nodes).isEqualTo(12);
         simulation.run(5, _ -> 100);
-        assertThat(simulation.nodes).isEqualTo(2);
+        assertThat(simulation.nodes).isEqualTo(6);
     }
 
     @Test
@@ -147,5 +149,24 @@ class ScalingDeciderTest {
                 2);
         simulation.run(120, _ -> 500);
         assertThat(simulation.nodes).isBetween(9, 12);
+    }
+
+    /** Twenty busy instances respond in 20 ms, which says nothing about what two would do. */
+    @Test
+    void removesATenthOfTheInstancesOnLatencyAlone() {
+        Simulation simulation = new Simulation(withLatencyTarget(Optional.empty()), 20);
+        simulation.run(590, _ -> 400);
+        assertThat(simulation.nodes).isEqualTo(18);
+    }
+
+    @Test
+    void doesNotScaleDownWithoutTheDeclaredCpuMetric() {
+        Simulation simulation = new Simulation(withLatencyTarget(Optional.of(70)), 20);
+        simulation.run(1000, _ -> 400);
+        assertThat(simulation.changes).isZero();
+    }
+
+    private static Scaling withLatencyTarget(Optional<Integer> cpu) {
+        return new Scaling(2, 20, Optional.empty(), Optional.of(Duration.ofMillis(200)), cpu, Duration.ofMinutes(5));
     }
 }
