@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules of drain, maintenance, enable and restart operations for one decision. */
@@ -103,7 +104,12 @@ public final class NodeOperationRules implements OperationRules<Action> {
         long leaving = nodesInProgress()
                 .filter(other -> !other.equals(node) && inService.contains(other))
                 .count();
-        return inService.size() - leaving - (inService.contains(node) ? 1 : 0);
+        boolean hasFallback = snapshot.cluster()
+                .filter(cluster -> ServingCapacity.hasFallback(
+                        cluster,
+                        Stream.concat(Stream.of(node), nodesInProgress()).collect(Collectors.toSet())))
+                .isPresent();
+        return Math.max(inService.size() - leaving - (inService.contains(node) ? 1 : 0), hasFallback ? 1 : 0);
     }
 
     /** Returns how many other nodes must serve traffic before {@code node} may be taken out of service. */

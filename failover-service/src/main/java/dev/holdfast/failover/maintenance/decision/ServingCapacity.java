@@ -1,10 +1,12 @@
 package dev.holdfast.failover.maintenance.decision;
 
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
+import java.util.Set;
 
 /** Determines which nodes of a cluster are serving and how many must remain in service. */
 final class ServingCapacity {
@@ -22,11 +24,22 @@ final class ServingCapacity {
                 && snapshot.healthOf(node.id()).map(NodeHealth::routable).orElse(false);
     }
 
-    /** Returns how many nodes other than {@code node} serve traffic. */
+    /** Returns how many nodes other than {@code node} serve traffic, or would if it were the last one to leave. */
     static long peersInService(ClusterSnapshot snapshot, Node node) {
-        return snapshot.nodes().stream()
+        long serving = snapshot.nodes().stream()
                 .filter(peer -> !peer.id().equals(node.id()) && snapshot.takesTraffic(peer))
                 .count();
+        return Math.max(serving, hasFallback(snapshot, Set.of(node.id())) ? 1 : 0);
+    }
+
+    /** Returns whether gateways have a spare that is not leaving, and can use it without waiting for its activation. */
+    static boolean hasFallback(ClusterSnapshot snapshot, Set<NodeId> leaving) {
+        return snapshot.nodes().stream()
+                .anyMatch(spare -> !leaving.contains(spare.id())
+                        && snapshot.isFallbackSpare(spare)
+                        && snapshot.spares()
+                                .filter(known -> known.isFailing(spare.id()))
+                                .isEmpty());
     }
 
     static long peersNeeded(ClusterSnapshot snapshot, Node node, OperationParameters parameters) {

@@ -60,6 +60,29 @@ class OperationPlanTest {
     }
 
     @Test
+    void drainsTheLastServingNodeOnlyIfGatewaysCanFallBackToASpare() {
+        Cluster cluster = new Cluster(
+                ORDERS, HoldfastJson.jsonMapper().readValue("{\"spares\": {}}", ClusterSpec.class), new Revision(1));
+        List<Node> nodes = List.of(
+                node(PRIMARY).withFailover(FailoverTraits.DEFAULT),
+                node(STANDBY).withFailover(new FailoverTraits(Optional.empty(), 100, false, true, 0)));
+        List<NodeHealth> health = nodes.stream().map(OperationPlanTest::healthy).toList();
+
+        assertThat(plan(
+                        OperationType.DRAIN,
+                        Optional.of(PRIMARY),
+                        false,
+                        ClusterState.ClusterSnapshot.of(cluster, nodes, health, Optional.empty())))
+                .isInstanceOf(OperationPlan.Ready.class);
+        assertThat(plan(
+                        OperationType.DRAIN,
+                        Optional.of(PRIMARY),
+                        false,
+                        ClusterState.ClusterSnapshot.of(cluster, nodes, health.subList(0, 1), Optional.empty())))
+                .isInstanceOf(OperationPlan.Rejected.class);
+    }
+
+    @Test
     void allowsEnablingPrimary() {
         assertThat(plan(OperationType.ENABLE, Optional.of(PRIMARY), false)).isInstanceOf(OperationPlan.Ready.class);
     }
