@@ -4948,7 +4948,7 @@ paths:
       tags:
       - "Gateway"
       summary: "Get request outcomes"
-      description: "Returns the good and bad client requests in each recent second."
+      description: "Returns the good and bad client requests in each recent second, and the nodes that fail them."
       operationId: "getRequestOutcomes"
       parameters:
       - name: "seconds"
@@ -6364,7 +6364,7 @@ paths:
       tags:
       - "Health"
       summary: "Report failing requests"
-      description: "The observer that receives the hint checks the node immediately, at most once per second. A hint alone never changes a verdict."
+      description: "The observer that receives the hint checks the node immediately, at most once per second. A hint alone never changes a verdict, but one that reports no response lets failed checks count even if the observer suspects its own network."
       operationId: "reportFailingRequests"
       parameters:
       - name: "id"
@@ -6375,6 +6375,14 @@ paths:
           pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Node ID."
         example: "node-1"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeFailureHint"
+            example:
+              failures: 3
+              lastFailure: "unreachable"
       responses:
         "202":
           description: "Accepted"
@@ -9543,6 +9551,10 @@ components:
           type: "integer"
           format: "int64"
           description: "Number of those requests with a server error or without a response."
+        clientErrors:
+          type: "integer"
+          format: "int64"
+          description: "Number of those requests with a 4xx status. Absent in reports of version 0.1."
         medianLatency:
           type: "string"
           example: "500ms"
@@ -9759,9 +9771,34 @@ components:
           maximum: 90
           minimum: 7
           description: "Number of calendar days (UTC), including today, over which the target applies. Defaults to `30`."
+        maintenanceWindows:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityObjectiveMaintenanceWindow"
+          maxItems: 100
+          description: "Planned downtime, which counts as neither good nor bad and starts no incident. A window applies only to the time after it is declared. Defaults to none."
       required:
       - "target"
       description: "The availability that a cluster should achieve: the share of good requests for HTTP, and of writable time for PostgreSQL."
+    AvailabilityObjectiveMaintenanceWindow:
+      type: "object"
+      properties:
+        start:
+          type: "string"
+          format: "date-time"
+          description: "Start time (RFC 3339)."
+        duration:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "7d"
+          description: "Length of the period, up to `7d`."
+      required:
+      - "duration"
+      - "start"
+      description: "A period in which the cluster is not meant to be available."
     AvailabilityObjectivePatch:
       type: "object"
       properties:
@@ -9781,6 +9818,14 @@ components:
           maximum: 90
           minimum: 7
           description: "Number of calendar days (UTC), including today, over which the target applies. Defaults to `30`."
+        maintenanceWindows:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityObjectiveMaintenanceWindow"
+          maxItems: 100
+          description: "Planned downtime, which counts as neither good nor bad and starts no incident. A window applies only to the time after it is declared. Defaults to none."
       description: "A merge patch of `AvailabilityObjective`. `null` resets a field."
     AvailabilityView:
       type: "object"
@@ -9831,7 +9876,7 @@ components:
         unobserved:
           type: "string"
           example: "500ms"
-          description: "Time for which evidence is missing or incomplete. It counts as neither good nor bad."
+          description: "Time for which evidence is missing or incomplete, or that was in a maintenance window. It counts as neither good nor bad."
         days:
           type: "array"
           items:
@@ -10421,7 +10466,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
+          description: "Percentage of available nodes below which traffic also goes to unhealthy nodes that are not ejected. 0 disables it. Defaults to `50`."
         preferZone:
           type: "boolean"
           description: "Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`."
@@ -10471,7 +10516,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
+          description: "Percentage of available nodes below which traffic also goes to unhealthy nodes that are not ejected. 0 disables it. Defaults to `50`."
         preferZone:
           type:
           - "boolean"
@@ -10658,7 +10703,7 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/Condition"
-          description: "`READY`: whether a healthy node receives traffic, which in an active-passive cluster must be the primary. `HEALTHY`: whether every enabled node is healthy. `PARAMETERS_APPLIED`: whether the declared PostgreSQL parameters have taken effect on every node. `BACKUPS_APPLIED`: whether each declared repository receives WAL and has a backup."
+          description: "`READY`: whether a healthy node receives traffic, which in an active-passive cluster must be the primary. `HEALTHY`: whether every enabled node is healthy. `PARAMETERS_APPLIED`: whether the declared PostgreSQL parameters have taken effect on every node. `BACKUPS_APPLIED`: whether each declared repository receives WAL and has a backup. `ROUTES_APPLIED`: whether a node serves the routes, or none is about to."
         redundancy:
           type: "string"
           enum:
@@ -11790,13 +11835,13 @@ components:
           format: "int32"
           maximum: 1000
           minimum: 0
-          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
+          description: "Consecutive failures that eject a node: timeouts of an unresponsive node, and resets or 502, 503 or 504 responses to requests that another node then served. 0 disables ejection, except of nodes that accept no connection. Defaults to `5`."
         failurePercent:
           type: "integer"
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
+          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if another node fails hardly any, or the others less than half that rate. 0 disables it. Defaults to `50`."
         slowAfter:
           type: "string"
           example: "500ms"
@@ -11820,7 +11865,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
+          description: "Maximum percentage of serving nodes ejected at once, unless a remaining node serves its requests. 0 disables ejection. Defaults to `50`."
       description: "The outlier detection settings, with which a gateway ejects a node independently of health checks."
     EjectionPatch:
       type: "object"
@@ -11832,7 +11877,7 @@ components:
           format: "int32"
           maximum: 1000
           minimum: 0
-          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
+          description: "Consecutive failures that eject a node: timeouts of an unresponsive node, and resets or 502, 503 or 504 responses to requests that another node then served. 0 disables ejection, except of nodes that accept no connection. Defaults to `5`."
         failurePercent:
           type:
           - "integer"
@@ -11840,7 +11885,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
+          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if another node fails hardly any, or the others less than half that rate. 0 disables it. Defaults to `50`."
         slowAfter:
           type:
           - "string"
@@ -11872,7 +11917,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
+          description: "Maximum percentage of serving nodes ejected at once, unless a remaining node serves its requests. 0 disables ejection. Defaults to `50`."
       description: "A merge patch of `Ejection`. `null` resets a field."
     EvacuationImpact:
       type: "object"
@@ -12904,7 +12949,7 @@ components:
           description: "Current limit on in-flight requests. Absent if unlimited."
         panic:
           type: "boolean"
-          description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."
+          description: "Whether so few nodes are available that this gateway routes to them regardless of health."
       description: "The load state of one cluster on one gateway."
     GatewayNodeView:
       type: "object"
@@ -12936,7 +12981,7 @@ components:
         ejectedUntil:
           type: "string"
           format: "date-time"
-          description: "End of the node's ejection by this gateway. Absent unless ejected."
+          description: "End of the node's ejection by this gateway, or the next test of a node that accepts no connection. Absent unless ejected."
       description: "The state of one node on one gateway."
     GatewayTrafficView:
       type: "object"
@@ -14511,6 +14556,17 @@ components:
           $ref: "#/components/schemas/WriteEvidence"
           description: "What the agent has seen of the ability to commit."
       description: "Conditions on a node that health checks do not see, and that affect failover."
+    NodeFailureHint:
+      type: "object"
+      properties:
+        failures:
+          type: "integer"
+          format: "int32"
+          description: "Number of failures since the last hint."
+        lastFailure:
+          type: "string"
+          description: "The kind of the last failure, such as `refused`, `unreachable` or `status-503`."
+      description: "What a gateway tells the observers about a node whose requests fail."
     NodeHealthView:
       type: "object"
       properties:
@@ -14643,7 +14699,7 @@ components:
           type: "array"
           items:
             type: "string"
-          description: "Parameters that take effect only after a restart."
+          description: "Declared parameters that take effect only after a restart."
         hotStandbyLimits:
           type: "object"
           additionalProperties:
@@ -14660,6 +14716,11 @@ components:
           items:
             type: "string"
           description: "Declared parameters that some roles or databases override, at most 100. They do not hold up a rollout. Empty if the server does not respond."
+        undeclaredPendingRestart:
+          type: "array"
+          items:
+            type: "string"
+          description: "Other parameters that take effect only after a restart, such as those changed with `ALTER SYSTEM`. Holdfast does not restart the server for them. Absent if there are none."
       description: "The status of the declared parameters on a node's server."
     NodeParametersRejectedParameters:
       type: "object"
@@ -14998,6 +15059,10 @@ components:
         ejected:
           type: "boolean"
           description: "Whether this gateway has ejected the node."
+        clientErrors:
+          type: "integer"
+          format: "int64"
+          description: "Cumulative number of responses with a 4xx status."
       description: "The traffic that one gateway has forwarded to one node."
     NodeView:
       type: "object"
@@ -17552,7 +17617,39 @@ components:
             items:
               $ref: "#/components/schemas/RequestOutcomesViewOutcomesInSecond"
           description: "The seconds with requests, oldest first, by cluster."
+        direct:
+          type: "object"
+          additionalProperties:
+            type: "array"
+            items:
+              $ref: "#/components/schemas/RequestOutcomesViewOutcomesInSecond"
+          description: "Like `clusters`, but without the requests that a global gateway has forwarded. Has only the clusters with such requests. Absent in responses from an older gateway."
+        failingNodes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RequestOutcomesViewFailingNodeView"
+          description: "The nodes that the gateway avoids, or that have failed a request in those seconds. Absent in responses from an older gateway."
       description: "The client requests that one gateway has completed in each recent second."
+    RequestOutcomesViewFailingNodeView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID."
+        failure:
+          type: "string"
+          description: "The last failure, such as `refused`, `stalled` or `status-503`."
+        ejected:
+          type: "boolean"
+          description: "Whether the gateway avoids the node, or has yet to see that it has recovered."
+      description: "A node whose requests have recently failed on one gateway."
     RequestOutcomesViewOutcomesInSecond:
       type: "object"
       properties:
@@ -17744,7 +17841,7 @@ components:
           format: "int32"
           maximum: 10
           minimum: 1
-          description: "Maximum attempts, each on a different node. 1 disables retries. Defaults to `3`."
+          description: "Maximum attempts, each on a different node. A failed connection does not count. 1 disables retries. Defaults to `3`."
         perTryTimeout:
           type: "string"
           example: "500ms"
@@ -17753,7 +17850,7 @@ components:
           description: "Time after which an idempotent request without response headers is abandoned and sent to another node, which executes it again. Disabled by default."
         hedge:
           type: "boolean"
-          description: "Whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to `true`."
+          description: "Whether a safe request is also sent to another node when its node fails an immediate probe, and an idempotent one when its node has stalled. Defaults to `true`."
         requestTimeout:
           type: "string"
           example: "500ms"
@@ -17783,7 +17880,7 @@ components:
           format: "int32"
           maximum: 10
           minimum: 1
-          description: "Maximum attempts, each on a different node. 1 disables retries. Defaults to `3`."
+          description: "Maximum attempts, each on a different node. A failed connection does not count. 1 disables retries. Defaults to `3`."
         perTryTimeout:
           type:
           - "string"
@@ -17796,7 +17893,7 @@ components:
           type:
           - "boolean"
           - "null"
-          description: "Whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to `true`."
+          description: "Whether a safe request is also sent to another node when its node fails an immediate probe, and an idempotent one when its node has stalled. Defaults to `true`."
         requestTimeout:
           type:
           - "string"
@@ -18109,6 +18206,9 @@ components:
           x-min-duration: "1ms"
           x-max-duration: "24h"
           description: "How long a node may send no data during a response. Defaults to the cluster's limit."
+        longPolling:
+          type: "boolean"
+          description: "Whether clients wait for events on this route. A request that gets no response then counts neither against its node nor, if its client leaves, against availability. Defaults to false."
         cors:
           $ref: "#/components/schemas/CorsPolicy"
           description: "CORS policy that the gateway applies. By default, the nodes handle cross-origin requests."
@@ -19104,7 +19204,7 @@ components:
           description: "Whether the cluster has routes, but no node that is eligible for traffic."
         panic:
           type: "boolean"
-          description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."
+          description: "Whether so few nodes are available that this gateway routes to them regardless of health."
         primary:
           $ref: "#/components/schemas/PrimaryStatus"
           description: "Primary state of an active-passive cluster."
@@ -19310,7 +19410,7 @@ components:
       properties:
         managed:
           type: "boolean"
-          description: "Whether Holdfast runs the store as a cluster. If not, the other fields are absent or empty."
+          description: "Whether Holdfast runs the store as a cluster. If not, only `problems` can have a value."
         recordLocation:
           type: "string"
           description: "Etcd key or ConfigMap that holds the primary record."
@@ -19348,7 +19448,7 @@ components:
           type: "array"
           items:
             type: "string"
-          description: "Reasons that the store is not fully redundant. Empty if it would survive the loss of any node."
+          description: "Reasons that the store is unavailable or, if it is managed, would not survive the loss of any node."
         nodes:
           type: "array"
           items:
@@ -19453,7 +19553,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 0
-          description: "Allowed increase of the error rate, in percentage points. Defaults to `5`."
+          description: "Allowed increase of the error rate, in percentage points. The share of 4xx responses may increase by as much, but at least by 20 points. Defaults to `5`."
         maxSlowdown:
           type: "number"
           format: "double"

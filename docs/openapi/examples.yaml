@@ -62,6 +62,8 @@ operations:
     body: {comment: Replacing the disk}
   putAlertRule:
     body: {threshold: 268435456, pendingPeriod: 5m}
+  reportFailingRequests:
+    body: {failures: 3, lastFailure: unreachable}
   createSilence:
     body: {labels: {node: node-1}, duration: 2h, reason: Disk replacement}
 

@@ -100,7 +100,7 @@ alerts:
   externalUrl: ""
   # Receivers by name. Each has a type (alertmanager, webhook or slack), and a url or a urlSecret.
   #   on-call: {type: alertmanager, url: "http://alertmanager-operated.monitoring.svc:9093"}
-  #   chat: {type: slack, urlSecret: {name: slack, key: url}, minSeverity: critical}
+  #   chat: {type: slack, urlSecret: {name: slack, key: url}, minSeverity: critical, repeatInterval: 4h}
   #   tickets: {type: webhook, url: "https://tickets.example.com/hook", signingSecret: {name: tickets, key: hmac}}
   receivers: {}
   # Changes to the built-in rules, each as the body of PUT /api/v1/alert-rules/{id}. {} restores a rule's defaults.

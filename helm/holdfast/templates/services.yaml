@@ -35,6 +35,9 @@ holdfast:
         type: {{ $receiver.type }}
         url: {{ $receiver.url | default (printf "${%s_URL}" $variable) | quote }}
         min-severity: {{ $receiver.minSeverity | default "warning" }}
+        {{- with $receiver.repeatInterval }}
+        repeat-interval: {{ . | quote }}
+        {{- end }}
         {{- if $receiver.signingSecret }}
         secret: {{ printf "${%s_SECRET}" $variable }}
         {{- end }}
@@ -67,10 +70,20 @@ holdfast:
   tls:
     agent-common-names: [{{ print $fullname "-tls-pg-{cluster}" | quote }}]
   {{- end }}
-  {{- if and (eq .component "failover") $values.kubernetes.publication }}
+  {{- if eq .component "failover" }}
   failover:
     kubernetes:
-      enabled: true
+      enabled: {{ $values.kubernetes.publication }}
+    {{- if not $values.sites }}
+    {{- $autoscaling := $values.gateway.autoscaling }}
+    {{- $gateways := $autoscaling.enabled | ternary $autoscaling.minReplicas $values.gateway.replicas }}
+    {{- $redundant := list }}
+    {{- range $service, $replicas := dict "gateways" $gateways "failover" $values.failover.replicas "region" $values.region.replicas }}
+    {{- if gt (int $replicas) 1 }}{{ $redundant = append $redundant $service }}{{ end }}
+    {{- end }}
+    liveness:
+      redundant: {{ toJson $redundant }}
+    {{- end }}
   {{- end }}
   {{- if and (eq .component "failover") $values.store.highlyAvailable }}
   store-cluster:

@@ -19,6 +19,8 @@ class WorkTest {
 
     private static final String FAILOVERS = "GET /failovers?cluster=db&limit=10";
 
+    private static final String FIRING = "GET /alerts?state=FIRING&limit=1000";
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             switchover db --to db-2 --epoch 4          | /clusters/db/switchover       | {'target':'db-2','epoch':4}
@@ -60,6 +62,7 @@ class WorkTest {
                 .on("GET /operations/op", "{'type': 'ROLLING_RESTART'}")
                 .on("GET /operations/r", "{'type': 'RESTORE'}")
                 .on("GET /restores/r", "{'awaitingApproval': true}")
+                .on(FIRING, "{'items': []}")
                 .on("GET /alerts/7", "{'id': 7, 'rule': 'R', 'labels': {'node': 'n'}}");
 
         assertThat(cli.run(commandLine).assertExit(ExitCode.OK).out()).doesNotContain("(dry run)");
@@ -70,6 +73,39 @@ class WorkTest {
                 .filteredOn(request -> request.target().startsWith("POST"))
                 .extracting(request -> request.target() + " " + request.body())
                 .containsExactly("POST " + path + " " + body, dryRun + " " + body);
+    }
+
+    @Test
+    void rejectsASilenceWithARepeatedLabel() {
+        assertThat(cli.run("silence -l node=db-1 -l node=db-3 --for 1h --reason x")
+                        .assertExit(ExitCode.USAGE)
+                        .err())
+                .contains("--label node is repeated");
+        assertThat(cli.requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"db | matches alert/7: It is down.", "dbb | warning: cluster dbb does not exist"})
+    void printsWhatASilenceMatches(String cluster, String expected) {
+        cli.on("POST /silences", 201, "{'id': 9, 'labels': {'cluster': '" + cluster + "'}}")
+                .on(
+                        FIRING,
+                        "{'items': [{'id': 7, 'labels': {'cluster': 'db', 'node': 'n'}, 'summary': 'It is down.'}]}")
+                .on("GET /clusters/dbb", 404, "{'code': 'cluster-not-found'}");
+
+        assertThat(cli.run("silence -l cluster=" + cluster + " --for 1h --reason x")
+                        .assertExit(ExitCode.OK)
+                        .out())
+                .contains(expected);
+    }
+
+    @Test
+    void showsThatASingleStoreIsUnavailable() {
+        cli.on("GET /store", "{'managed': false, 'problems': ['The store has accepted no write.']}");
+
+        assertThat(cli.run("store").out()).startsWith("The store has accepted no write.");
     }
 
     @Test

@@ -44,7 +44,8 @@ const EXPLANATIONS = {
   Degraded: (node) => `Weight reduced to 10%: ${node.reason}`,
   Draining: (node) => `${plural(node.outstanding, "request")} in flight from this gateway`,
   Synchronizing: () => "Receives traffic once it is healthy and synchronized",
-  Maintenance: () => "Taken out of service by an operator",
+  Maintenance: (node) =>
+    `Taken out of service by an operator${node.health === "UNHEALTHY" ? `; still unhealthy: ${node.reason}` : ""}`,
   Idle: (node) => (node.weight === 0 ? "Weight is 0" : "Receives no traffic"),
 };
 

@@ -3,6 +3,14 @@ package dev.holdfast.gateway;
 import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,6 +44,8 @@ public final class TestNode implements AutoCloseable {
     private final AtomicInteger requestCount = new AtomicInteger();
     /** Holds channels, because Reactor Netty's connections lose their channel when a request ends. */
     private final List<Channel> connections = new CopyOnWriteArrayList<>();
+
+    private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
 
     private volatile Behavior behavior;
     private volatile DisposableServer server;
@@ -137,6 +147,32 @@ public final class TestNode implements AutoCloseable {
         server.disposeNow(Duration.ofSeconds(5));
         connections.forEach(channel -> channel.close().syncUninterruptibly());
         connections.clear();
+        for (Closeable socket : sockets) {
+            try {
+                socket.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        sockets.clear();
+    }
+
+    /** Simulates a lost host for new connections: the kernel drops a SYN while the accept queue is full. */
+    void unplug() throws IOException {
+        kill();
+        ServerSocket full = new ServerSocket();
+        sockets.add(full);
+        full.setReuseAddress(true);
+        full.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1);
+        while (true) {
+            Socket filler = new Socket();
+            sockets.add(filler);
+            try {
+                filler.connect(full.getLocalSocketAddress(), 100);
+            } catch (SocketTimeoutException _) {
+                return;
+            }
+        }
     }
 
     void restart() {

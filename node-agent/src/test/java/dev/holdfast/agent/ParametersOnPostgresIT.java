@@ -14,6 +14,7 @@ import dev.holdfast.model.postgres.ServerParameters;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +134,23 @@ class ParametersOnPostgresIT {
             a.execute(1, 2, new CommandAction.Configure(VALID));
             assertThat(a.sql("SHOW work_mem")).isEqualTo("8MB");
             assertThat(parameters(a).digest()).isEqualTo(ServerParameters.digest(VALID));
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void reportsAPendingRestartThatIsNotDeclared() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            assertThat(parameters(a).undeclaredPendingRestart()).isEmpty();
+
+            a.sql("ALTER SYSTEM SET shared_buffers = '48MB'");
+            a.sql("SELECT pg_reload_conf()");
+
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> parameters(a).undeclaredPendingRestart(), List.of("shared_buffers")::equals);
+            assertThat(parameters(a).pendingRestart()).isEmpty();
         }
     }
 

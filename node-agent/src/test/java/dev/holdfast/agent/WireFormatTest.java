@@ -98,7 +98,8 @@ class WireFormatTest {
                         List.of("max_connections"),
                         Map.of("max_connections", 100L),
                         List.of("work_mem in postgresql.auto.conf"),
-                        List.of("work_mem for role shop"))),
+                        List.of("work_mem for role shop"),
+                        List.of())),
                 List.of("holdfast_db_2"),
                 new DataLossExposure(
                         Optional.of(Duration.ofMillis(9700)),

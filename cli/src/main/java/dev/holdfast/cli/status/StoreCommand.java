@@ -7,6 +7,7 @@ import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.output.OutputOptions;
 import dev.holdfast.cli.output.Table;
 import dev.holdfast.cli.session.Session;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
@@ -34,7 +35,11 @@ public final class StoreCommand implements Runnable {
 
     private static String render(JsonNode store) {
         if (!store.path("managed").asBoolean()) {
-            return "The store is external or a single server, so Holdfast does not fail it over.";
+            return store.path("problems")
+                            .valueStream()
+                            .map(problem -> problem.asString() + "\n")
+                            .collect(Collectors.joining())
+                    + "The store is external or a single server, so Holdfast does not fail it over.";
         }
         JsonNode events = store.path("events");
         JsonNode recent = Json.object()

@@ -1,11 +1,8 @@
 package dev.holdfast.failover.availability;
 
-import dev.holdfast.api.gateway.RequestOutcomesApi;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.platform.access.ClusterOwnership;
-import dev.holdfast.platform.client.HttpClients;
-import dev.holdfast.platform.discovery.ServiceDirectory;
-import dev.holdfast.platform.discovery.ServiceId;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -14,9 +11,7 @@ import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -28,7 +23,6 @@ class AvailabilityConfiguration {
     private static final Duration LEASE_DURATION = Duration.ofSeconds(45);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
     @Bean
     AvailabilityRecorder availabilityRecorder(AvailabilityHistory history) {
@@ -41,25 +35,23 @@ class AvailabilityConfiguration {
     }
 
     @Bean
-    Controller<String> requestCollectorController(
-            ReconcilerRuntime runtime,
-            HttpClients agentClients,
-            ServiceDirectory services,
+    RequestCollector requestCollector(
+            TrafficClient gateways,
             ClusterStateReplica replica,
             ClusterStateStore store,
             AvailabilityHistory history,
             AvailabilityRecorder recorder) {
-        Supplier<Map<String, RequestOutcomesApi>> gateways = agentClients.clientsByAddress(
-                RequestOutcomesApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT);
-        return runtime.newController(
-                options("availability-requests"),
-                new RequestCollector(
-                        gateways,
-                        replica::state,
-                        history,
-                        recorder,
-                        filter -> store.read(
-                                view -> view.journal(filter, Optional.empty(), RequestCollector.MAX_NODES_NAMED))));
+        return new RequestCollector(
+                gateways,
+                replica::state,
+                history,
+                recorder,
+                filter -> store.read(view -> view.journal(filter, Optional.empty(), RequestCollector.MAX_NODES_NAMED)));
+    }
+
+    @Bean
+    Controller<String> requestCollectorController(ReconcilerRuntime runtime, RequestCollector collector) {
+        return runtime.newController(options("availability-requests"), collector);
     }
 
     @Bean

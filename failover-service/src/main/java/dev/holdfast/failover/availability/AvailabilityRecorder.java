@@ -61,7 +61,8 @@ public final class AvailabilityRecorder implements Reconciler<String> {
         update(cluster, WriteTimeline.class, WriteTimeline::new, timeline -> timeline.add(now, sample));
     }
 
-    /** Records that a PostgreSQL cluster is not meant to accept writes, because it is hibernated or fenced. */
+    /** Records that a PostgreSQL cluster is not meant to accept writes, because it is hibernated, fenced or in
+     * a maintenance window. */
     public void suspend(ClusterId cluster) {
         update(cluster, WriteTimeline.class, WriteTimeline::new, ClusterTimeline::suspend);
     }

@@ -25,7 +25,8 @@ import java.util.Optional;
  * @param bad number of bad requests or milliseconds
  * @param errorBudgetRemaining percentage of the error budget that is left, negative if it is exceeded. The budget is a
  *     share of what was observed so far. Absent without an objective or measurements.
- * @param unobserved time for which evidence is missing or incomplete. It counts as neither good nor bad.
+ * @param unobserved time for which evidence is missing or incomplete, or that was in a maintenance window. It counts
+ *     as neither good nor bad.
  * @param days the days with measurements, oldest first
  * @param minutes the minutes of the last six hours with measurements, oldest first. Empty in lists.
  */

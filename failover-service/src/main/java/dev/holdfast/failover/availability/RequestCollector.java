@@ -2,58 +2,55 @@ package dev.holdfast.failover.availability;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.api.gateway.RequestOutcomesApi;
 import dev.holdfast.api.gateway.RequestOutcomesView;
+import dev.holdfast.api.gateway.RequestOutcomesView.FailingNodeView;
 import dev.holdfast.api.gateway.RequestOutcomesView.OutcomesInSecond;
 import dev.holdfast.failover.availability.decision.RequestTimeline;
+import dev.holdfast.failover.availability.decision.RequestTimeline.Cause;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.availability.Rollup;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.AvailabilityHistory;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.web.client.RestClientException;
 
 /** Collects the outcomes of requests from all gateways, on the replica that holds the lease. */
-final class RequestCollector implements Reconciler<String> {
-
-    private static final Logger log = LoggerFactory.getLogger(RequestCollector.class);
+final class RequestCollector implements Reconciler<String>, SignalSource {
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     /** A second is read only when it has ended on every gateway whose clock is not corrected. */
     private static final int DELAY_SECONDS = 3;
 
-    private static final int MAX_CLOCK_SKEW_SECONDS = 2;
     static final int MAX_NODES_NAMED = 3;
 
-    private final Supplier<Map<String, RequestOutcomesApi>> gateways;
+    private final GatewayReports gateways;
+    private final RequestSignals signals = new RequestSignals();
     private final Supplier<ClusterState> state;
     private final AvailabilityHistory history;
     private final AvailabilityRecorder recorder;
@@ -62,34 +59,19 @@ final class RequestCollector implements Reconciler<String> {
     /** The first second that has not been collected, for each cluster. */
     private final Map<ClusterId, Long> cursors = new HashMap<>();
 
-    /** How many seconds the clock of each gateway is ahead of the store's. */
-    private final Map<String, Long> skews = new HashMap<>();
+    /** The clusters that have never been able to serve, so that their errors are no outage. */
+    private final Set<ClusterId> starting = new HashSet<>();
 
     /** Since when each cluster has been seen without a node that could serve. */
     private final Map<ClusterId, Instant> unservedSince = new HashMap<>();
 
-    /** The response of a gateway, with times on the store's clock. */
-    private record Report(RequestOutcomesView view, long skew) {
-
-        Stream<OutcomesInSecond> secondsOf(ClusterId cluster) {
-            return view.clusters().getOrDefault(cluster, List.of()).stream()
-                    .map(each ->
-                            new OutcomesInSecond(each.second() - skew, each.good(), each.bad(), each.waitedMillis()));
-        }
-
-        /** The gateway may have had a predecessor, whose last counts are lost. */
-        long firstSecond() {
-            return view.startedAt().getEpochSecond() + 1 - skew;
-        }
-    }
-
     RequestCollector(
-            Supplier<Map<String, RequestOutcomesApi>> gateways,
+            TrafficClient gateways,
             Supplier<ClusterState> state,
             AvailabilityHistory history,
             AvailabilityRecorder recorder,
             Function<JournalFilter, List<JournalEvent>> journal) {
-        this.gateways = gateways;
+        this.gateways = new GatewayReports(gateways);
         this.state = state;
         this.history = history;
         this.recorder = recorder;
@@ -115,24 +97,33 @@ final class RequestCollector implements Reconciler<String> {
     @Override
     public void release(String key) {
         forgetExcept(Set.of());
+        signals.retain(Set.of(), Instant.EPOCH);
+        gateways.reset();
+    }
+
+    @Override
+    public List<Signal> signals() {
+        return signals.signals();
     }
 
     void collect(Supplier<Instant> clock) {
         Map<ClusterId, ClusterSnapshot> clusters = httpClusters();
         Instant now = clock.get();
         long end = now.getEpochSecond() - DELAY_SECONDS;
-        long oldest = now.minus(RequestOutcomesApi.RETENTION).getEpochSecond() + INTERVAL.toSeconds();
+        long oldest = now.minus(RequestOutcomesView.RETENTION).getEpochSecond() + INTERVAL.toSeconds();
         forgetExcept(clusters.keySet());
-        loadCursors(clusters.keySet(), now, Math.max(oldest, end - INTERVAL.toSeconds()));
+        loadCursors(clusters.keySet(), Math.max(oldest, end - INTERVAL.toSeconds()));
         cursors.replaceAll((_, cursor) -> Math.clamp(cursor, oldest, end));
         long start = cursors.values().stream().min(Comparator.naturalOrder()).orElse(end);
 
-        Map<String, RequestOutcomesApi> expected = gateways.get();
-        List<Report> reports = poll(expected, Math.toIntExact(now.getEpochSecond() - start) + DELAY_SECONDS, clock);
-        long completeFrom = reports.size() < expected.size()
-                ? Long.MAX_VALUE
-                : reports.stream().mapToLong(Report::firstSecond).max().orElse(Long.MAX_VALUE);
-        clusters.values().forEach(cluster -> addSeconds(cluster, reports, end, completeFrom, now));
+        GatewayReports.Round round = gateways.poll(start, end, clock);
+        signals.retain(clusters.keySet(), now);
+        clusters.forEach((id, cluster) -> {
+            signals.updateNodes(cluster, round.failingNodesOf(id), round.hasAllResponses(), now);
+            if (round.end() > requireNonNull(cursors.get(id))) {
+                addSeconds(cluster, round, now);
+            }
+        });
     }
 
     private Map<ClusterId, ClusterSnapshot> httpClusters() {
@@ -145,77 +136,97 @@ final class RequestCollector implements Reconciler<String> {
         cursors.keySet().stream().filter(id -> !retained.contains(id)).forEach(recorder::stopObserving);
         cursors.keySet().retainAll(retained);
         unservedSince.keySet().retainAll(retained);
+        starting.retainAll(retained);
     }
 
     /** Continues where the last holder of the lease stopped, because gateways keep their counts for some minutes. */
-    private void loadCursors(Set<ClusterId> clusters, Instant now, long initial) {
+    private void loadCursors(Set<ClusterId> clusters, long initial) {
         List<ClusterId> added =
                 clusters.stream().filter(id -> !cursors.containsKey(id)).toList();
         if (!added.isEmpty()) {
-            Rollup.Resolution days = Rollup.Resolution.DAY;
-            history.rollups(added, days, days.startOf(now).minus(days.length()))
+            history.rollups(added, Rollup.Resolution.DAY, Instant.EPOCH)
                     .forEach(rollup ->
                             cursors.put(rollup.cluster(), rollup.until().getEpochSecond()));
-            added.forEach(id -> cursors.putIfAbsent(id, initial));
+            added.stream()
+                    .filter(id -> cursors.putIfAbsent(id, initial) == null)
+                    .forEach(starting::add);
         }
     }
 
-    private List<Report> poll(Map<String, RequestOutcomesApi> expected, int seconds, Supplier<Instant> clock) {
-        record Response(RequestOutcomesView view, Instant sentAt, Instant receivedAt) {}
-        Map<String, Response> responses = new ConcurrentHashMap<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            expected.forEach((address, gateway) -> threads.execute(() -> {
-                try {
-                    Instant sentAt = clock.get();
-                    responses.put(address, new Response(gateway.outcomes(seconds), sentAt, clock.get()));
-                } catch (RestClientException e) {
-                    log.debug("Gateway {} does not report its requests: {}", address, CallFailures.describe(e));
-                }
-            }));
-        }
-        skews.keySet().retainAll(expected.keySet());
-        List<Report> reports = new ArrayList<>();
-        responses.forEach((address, response) -> {
-            // Changing the correction repeats or skips seconds, so it changes only when it is clearly wrong.
-            long least = Duration.between(response.receivedAt(), response.view().now())
-                    .toSeconds();
-            long most =
-                    Duration.between(response.sentAt(), response.view().now()).toSeconds();
-            long known = skews.getOrDefault(address, 0L);
-            boolean fits = known >= least - MAX_CLOCK_SKEW_SECONDS && known <= most + MAX_CLOCK_SKEW_SECONDS;
-            skews.put(address, fits ? known : least);
-            reports.add(new Report(response.view(), fits ? known : least));
-        });
-        return reports;
-    }
-
-    private void addSeconds(ClusterSnapshot cluster, List<Report> reports, long end, long completeFrom, Instant now) {
+    private void addSeconds(ClusterSnapshot cluster, GatewayReports.Round round, Instant now) {
         ClusterId id = cluster.cluster().id();
-        // Regional gateways count the requests of a global one again.
-        boolean global = reports.stream()
-                .anyMatch(report ->
-                        report.view().global() && report.view().clusters().containsKey(id));
-        Map<Long, OutcomesInSecond> seconds = reports.stream()
-                .filter(report -> report.view().global() == global)
-                .flatMap(report -> report.secondsOf(id))
-                .collect(Collectors.toMap(OutcomesInSecond::second, counts -> counts, OutcomesInSecond::plus));
-        long start = requireNonNull(cursors.get(id));
-        boolean hasErrors = seconds.values().stream().anyMatch(counts -> counts.bad() > 0);
-        String cause = describeUnhealthyNodes(cluster)
-                .or(() -> hasErrors ? describeRecoveredNodes(cluster, Instant.ofEpochSecond(start)) : Optional.empty())
-                .orElse(cluster.lacksServingNode() ? "No node was in service." : RequestTimeline.NO_NODE_AT_FAULT);
+        Map<Long, OutcomesInSecond> seconds = new HashMap<>(round.secondsOf(id));
+        long end = round.end();
+        long cursor = requireNonNull(cursors.put(id, end));
+        seconds.keySet().removeIf(second -> second < cursor || second >= end);
+        long start = starting.contains(id) ? skipStartup(cluster, seconds, end, now) : cursor;
+        seconds.keySet().removeIf(second -> second < start);
+        OutcomesInSecond sum =
+                seconds.values().stream().reduce(new OutcomesInSecond(start, 0, 0, 0), OutcomesInSecond::plus);
+        Optional<OutcomesInSecond> late = round.lateCountsOf(id, cursor);
+        Cause cause = findCause(cluster, round.failingNodesOf(id), sum.bad() > 0, Instant.ofEpochSecond(start));
+        signals.updateRequests(id, sum, cause.text(), now);
         LongPredicate unserved = unservedSeconds(cluster, now);
-        cursors.put(id, end);
+        if (start >= end) {
+            return;
+        }
         recorder.update(id, RequestTimeline.class, RequestTimeline::new, timeline -> {
+            late.ifPresent(counts -> timeline.addLate(start, counts));
             for (long second = start; second < end; second++) {
-                timeline.add(
-                        seconds.getOrDefault(second, new OutcomesInSecond(second, 0, 0, 0)),
-                        second >= completeFrom,
-                        unserved.test(second),
-                        cause);
+                if (cluster.cluster().spec().isInMaintenanceWindow(Instant.ofEpochSecond(second))) {
+                    timeline.skip(second);
+                } else {
+                    timeline.add(
+                            seconds.getOrDefault(second, new OutcomesInSecond(second, 0, 0, 0)),
+                            second >= round.completeFrom(),
+                            unserved.test(second),
+                            cause);
+                }
             }
-            return hasErrors;
+            return sum.bad() > 0;
         });
+    }
+
+    /** Returns the first second that counts: that of the first good request, or else the first with a ready node. */
+    private long skipStartup(ClusterSnapshot cluster, Map<Long, OutcomesInSecond> seconds, long end, Instant now) {
+        ClusterId id = cluster.cluster().id();
+        Optional<OutcomesInSecond> first = seconds.values().stream()
+                .filter(counts -> counts.good() > 0)
+                .min(Comparator.comparingLong(OutcomesInSecond::second));
+        if (first.isPresent()) {
+            starting.remove(id);
+            long second = first.get().second();
+            seconds.put(second, new OutcomesInSecond(second, first.get().good(), 0, 0));
+            return second;
+        }
+        // Gateways learn of the node a moment later, and the seconds until now are read in the next round.
+        if (cluster.nodes().stream().anyMatch(cluster::takesTraffic)) {
+            starting.remove(id);
+            cursors.put(id, now.getEpochSecond() + 1);
+        }
+        return end;
+    }
+
+    private Cause findCause(ClusterSnapshot cluster, List<FailingNodeView> failing, boolean hasErrors, Instant since) {
+        return describeUnhealthyNodes(cluster)
+                .or(() -> hasErrors ? describeRecoveredNodes(cluster, since) : Optional.empty())
+                .or(() -> cluster.lacksServingNode() ? Optional.of("No node was in service.") : Optional.empty())
+                .map(text -> new Cause(text, Cause.Evidence.VERDICTS))
+                .orElseGet(() -> failing.isEmpty()
+                        ? Cause.UNKNOWN
+                        : new Cause(describeFailingNodes(failing), Cause.Evidence.REQUESTS));
+    }
+
+    private static String describeFailingNodes(List<FailingNodeView> failing) {
+        Map<NodeId, String> failures = new TreeMap<>();
+        failing.forEach(node -> failures.put(node.node(), node.describeFailure()));
+        return failures.entrySet().stream()
+                .limit(MAX_NODES_NAMED)
+                .map(node -> node.getKey() + " " + node.getValue())
+                .collect(Collectors.joining(
+                        "; ",
+                        "Requests failed on %d of the nodes, although no health check did: ".formatted(failures.size()),
+                        "."));
     }
 
     /** The state is sampled, so the changes of the verdicts tell when it began or ended. */

@@ -2,7 +2,6 @@ package dev.holdfast.failover.config;
 
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
-import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
@@ -21,9 +20,8 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.access.ClusterOwnership;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
-import dev.holdfast.platform.discovery.ServiceDirectory;
-import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
-import dev.holdfast.platform.discovery.ServiceId;
+import dev.holdfast.platform.client.TrafficClient;
+import dev.holdfast.platform.discovery.TrafficClientConfiguration;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -46,7 +44,7 @@ import org.springframework.web.client.RestClient;
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FailoverSettings.class)
-@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class, ServiceDiscoveryConfiguration.class})
+@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class, TrafficClientConfiguration.class})
 class FailoverConfiguration {
 
     @Bean
@@ -137,18 +135,10 @@ class FailoverConfiguration {
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
-            HttpClients agentClients,
-            ServiceDirectory services,
+            TrafficClient gateways,
             FailoverSettings settings,
             FailoverMetrics metrics) {
-        return SpareReconciler.controller(
-                runtime,
-                replica,
-                clients,
-                agentClients.clientsByAddress(
-                        GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.responseTimeout()),
-                settings.timings(),
-                metrics);
+        return SpareReconciler.controller(runtime, replica, clients, gateways, settings.timings(), metrics);
     }
 
     @Bean

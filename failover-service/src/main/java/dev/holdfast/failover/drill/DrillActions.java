@@ -1,7 +1,7 @@
 package dev.holdfast.failover.drill;
 
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.gateway.GatewayTrafficView;
-import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.failover.drill.decision.DrillPlanner;
 import dev.holdfast.failover.drplan.PlanActions;
 import dev.holdfast.failover.drplan.ReadinessAssessor;
@@ -12,9 +12,9 @@ import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.store.StateView;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -22,8 +22,7 @@ import java.util.stream.Collectors;
 import org.springframework.web.client.RestClientException;
 
 /** Performs the queries of drills. Calls block. */
-public record DrillActions(
-        PlanActions plans, ReadinessAssessor assessor, Supplier<Map<String, RegionTrafficApi>> gateways) {
+public record DrillActions(PlanActions plans, ReadinessAssessor assessor, TrafficClient gateways) {
 
     /** The reports of the gateways that responded, by address, and the errors of the others. */
     record Sample(Map<String, GatewayTrafficView> reports, List<String> failures) {}
@@ -77,19 +76,14 @@ public record DrillActions(
     }
 
     Sample sampleTraffic() {
-        Map<String, RegionTrafficApi> current = gateways.get();
-        Map<String, GatewayTrafficView> reports = new HashMap<>();
+        TrafficClient.Responses<GatewayTrafficView> responses = gateways.query(GatewayApi::traffic);
         List<String> failures = new ArrayList<>();
-        if (current.isEmpty()) {
+        if (responses.received().isEmpty() && responses.failures().isEmpty()) {
             failures.add("no gateway is configured or discovered");
         }
-        current.forEach((address, gateway) -> {
-            try {
-                reports.put(address, gateway.traffic());
-            } catch (RestClientException e) {
-                failures.add("gateway " + address + " did not respond: " + CallFailures.describe(e));
-            }
-        });
-        return new Sample(reports, failures);
+        responses
+                .failures()
+                .forEach((address, failure) -> failures.add("gateway " + address + " did not respond: " + failure));
+        return new Sample(responses.received(), failures);
     }
 }

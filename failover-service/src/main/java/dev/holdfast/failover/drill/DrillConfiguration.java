@@ -1,6 +1,5 @@
 package dev.holdfast.failover.drill;
 
-import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.failover.drill.decision.DrillPlanner;
 import dev.holdfast.failover.drplan.CallRunner;
 import dev.holdfast.failover.drplan.PlanActions;
@@ -8,10 +7,7 @@ import dev.holdfast.failover.drplan.PlanCache;
 import dev.holdfast.failover.drplan.ReadinessAssessor;
 import dev.holdfast.failover.drplan.decision.Restores;
 import dev.holdfast.failover.maintenance.OperationSettings;
-import dev.holdfast.platform.client.Credentials;
-import dev.holdfast.platform.client.HttpClients;
-import dev.holdfast.platform.discovery.ServiceDirectory;
-import dev.holdfast.platform.discovery.ServiceId;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.operation.OperationScheduler;
 import dev.holdfast.platform.operation.OperationTypes;
 import dev.holdfast.platform.reconciler.Controller;
@@ -22,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.web.client.RestClient;
 
 /** Configures the beans that run and schedule drills. */
 @Configuration(proxyBeanMethods = false)
@@ -32,19 +27,8 @@ class DrillConfiguration {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
     @Bean
-    DrillActions drillActions(
-            PlanActions plans,
-            ReadinessAssessor assessor,
-            RestClient.Builder builder,
-            OperationSettings settings,
-            ServiceDirectory services,
-            Credentials credentials) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
-        return new DrillActions(
-                plans,
-                assessor,
-                clients.clientsByAddress(
-                        RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()));
+    DrillActions drillActions(PlanActions plans, ReadinessAssessor assessor, TrafficClient gateways) {
+        return new DrillActions(plans, assessor, gateways);
     }
 
     @Bean

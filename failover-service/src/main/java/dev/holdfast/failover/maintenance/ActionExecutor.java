@@ -1,6 +1,6 @@
 package dev.holdfast.failover.maintenance;
 
-import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.maintenance.decision.Action;
 import dev.holdfast.failover.maintenance.decision.OperationObservations;
@@ -63,7 +63,7 @@ public final class ActionExecutor {
     public record Clients(
             AdminStateClient adminStates,
             NodeProbeClient probes,
-            Supplier<Map<String, GatewayNodesApi>> gateways,
+            Supplier<Map<String, GatewayApi>> gateways,
             RestartHookClient restartHooks,
             PrimaryRequests primaries) {}
 
@@ -167,7 +167,7 @@ public final class ActionExecutor {
         }
     }
 
-    private static UnaryOperator<OperationObservations> request(NodeId node, String address, GatewayNodesApi gateway) {
+    private static UnaryOperator<OperationObservations> request(NodeId node, String address, GatewayApi gateway) {
         GatewayResult result;
         try {
             result = new GatewayResult.Responded(gateway.node(node));

@@ -2,7 +2,7 @@ package dev.holdfast.failover.maintenance;
 
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
-import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.platform.client.Credentials;
@@ -68,7 +68,7 @@ class OperationConfiguration {
                                 checkTimeout.plus(settings.callTimeout()),
                                 meters)),
                         clients.clientsByAddress(
-                                GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
+                                GatewayApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
                         new RestartHookClient(new HookClientFactory(hooks::unauthenticatedClient, secrets)),
                         failoverCommands::submit),
                 settings.timings(),

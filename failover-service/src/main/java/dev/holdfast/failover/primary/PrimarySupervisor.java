@@ -205,7 +205,9 @@ final class PrimarySupervisor implements AutoCloseable {
     private void sampleAvailability(ClusterPrimary stored, PrimaryDecisionInput input, ClusterState cache) {
         Optional<Writability> ofListeners = Writability.ofListeners(
                 input.now(), stored, id -> Optional.ofNullable(cache.clusters().get(id)));
-        if (ofListeners.isPresent()) {
+        if (input.cluster().cluster().spec().isInMaintenanceWindow(input.now())) {
+            metrics.availability().suspend(cluster);
+        } else if (ofListeners.isPresent()) {
             sampled = true;
             metrics.availability().sample(cluster, input.now(), ofListeners.get());
         } else if (input.cluster().hibernates()

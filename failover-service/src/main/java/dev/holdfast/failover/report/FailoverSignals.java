@@ -7,6 +7,7 @@ import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
@@ -83,7 +84,12 @@ public record FailoverSignals(
                 .filter(condition -> condition.type() == FailoverReadiness.ConditionType.PARAMETERS_REJECTED
                         && condition.node().equals(Optional.of(report.node())))
                 .map(FailoverReadiness.Condition::reason);
-        return Optional.of(Stream.concat(reported, rejected)
+        Stream<String> pending = report.maintenance().parameters().stream()
+                .map(NodeParameters::undeclaredPendingRestart)
+                .filter(names -> !names.isEmpty())
+                .map(names -> "%s has changes to %s that are not declared, and take effect at its next restart"
+                        .formatted(report.node(), String.join(", ", names)));
+        return Optional.of(Stream.concat(Stream.concat(reported, rejected), pending)
                         .map(problem -> "Node " + endSentence(problem))
                         .collect(Collectors.joining(" ")))
                 .filter(summary -> !summary.isEmpty());

@@ -1,13 +1,12 @@
 package dev.holdfast.failover.spare;
 
-import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.RoutedClusterSpec;
-import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.client.TrafficClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,31 +16,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.web.client.RestClientException;
 
 /**
- * Polls the gateways for the outcomes of the requests to the nodes of one cluster. A gateway that does not respond
- * contributes nothing. Never blocks the caller. Calls must not overlap.
+ * Samples the outcomes of the requests to the nodes of one cluster. A gateway that does not respond contributes nothing.
+ * Never blocks the caller. Calls must not overlap.
  */
 final class RequestMonitor {
-
-    private static final Logger log = LoggerFactory.getLogger(RequestMonitor.class);
 
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** One ejection, however long, must not suffice to replace a node that may have recovered meanwhile. */
     private static final int MAX_SAMPLES_PER_EJECTION = 5;
 
-    private final Supplier<Map<String, GatewayTrafficApi>> gateways;
-    private final Executor executor;
-    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
-    private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
+    private final TrafficClient client;
+    private final TrafficClient.Poll poll;
 
     /** The responses since the last sample, by gateway. */
     private final Map<String, List<NodeTrafficView>> received = new ConcurrentHashMap<>();
@@ -55,10 +45,11 @@ final class RequestMonitor {
     /** The traffic from one gateway to one node in one interval. */
     private record Traffic(long responses, long errors, boolean ejected) {}
 
-    /** @param gateways supplies the current gateways by address */
-    RequestMonitor(Supplier<Map<String, GatewayTrafficApi>> gateways, Executor executor) {
-        this.gateways = gateways;
-        this.executor = executor;
+    RequestMonitor(TrafficClient client, ClusterId cluster) {
+        this.client = client;
+        this.poll = client.newPoll(
+                gateway -> gateway.nodes(cluster),
+                (address, report) -> report.ifPresent(nodes -> received.put(address, nodes)));
     }
 
     Map<NodeId, RequestHistory> histories() {
@@ -71,32 +62,9 @@ final class RequestMonitor {
             return;
         }
         nextSample = now.plus(INTERVAL);
-        Map<String, GatewayTrafficApi> current = gateways.get();
         addSamples(cluster, takeTraffic(), now);
-        previous.keySet().retainAll(current.keySet());
-        unreachable.retainAll(current.keySet());
-        current.forEach((address, gateway) -> {
-            if (inFlight.add(address)) {
-                executor.execute(() -> poll(cluster.cluster().id(), address, gateway));
-            }
-        });
-    }
-
-    private void poll(ClusterId cluster, String address, GatewayTrafficApi gateway) {
-        try {
-            received.put(address, gateway.nodes(cluster));
-            unreachable.remove(address);
-        } catch (RestClientException e) {
-            if (unreachable.add(address)) {
-                log.warn(
-                        "{}: gateway {} does not report its failed requests: {}",
-                        cluster,
-                        address,
-                        CallFailures.describe(e));
-            }
-        } finally {
-            inFlight.remove(address);
-        }
+        previous.keySet().retainAll(client.gateways());
+        poll.start();
     }
 
     /** Returns the traffic since the previous response of each gateway, without the gateways that had none. */

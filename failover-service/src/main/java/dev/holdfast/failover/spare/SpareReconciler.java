@@ -1,6 +1,5 @@
 package dev.holdfast.failover.spare;
 
-import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryTimings;
@@ -12,6 +11,7 @@ import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +44,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
     private final ReconcilerRuntime runtime;
     private final ClusterStateReplica replica;
     private final FailoverClients clients;
-    private final Supplier<Map<String, GatewayTrafficApi>> gateways;
+    private final TrafficClient gateways;
     private final PrimaryTimings timings;
     private final FailoverMetrics failoverMetrics;
     private final SpareMetrics metrics;
@@ -56,7 +55,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
-            Supplier<Map<String, GatewayTrafficApi>> gateways,
+            TrafficClient gateways,
             PrimaryTimings timings,
             FailoverMetrics failoverMetrics) {
         this.runtime = runtime;
@@ -77,7 +76,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
-            Supplier<Map<String, GatewayTrafficApi>> gateways,
+            TrafficClient gateways,
             PrimaryTimings timings,
             FailoverMetrics metrics) {
         Controller<ClusterId> controller = runtime.newController(
@@ -119,7 +118,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
             // The requests would fail on a spare too.
             monitors.remove(cluster);
         } else {
-            monitors.computeIfAbsent(cluster, _ -> new RequestMonitor(gateways, clients.executor()))
+            monitors.computeIfAbsent(cluster, _ -> new RequestMonitor(gateways, cluster))
                     .tick(cached, context.now());
         }
         SpareSnapshot snapshot =

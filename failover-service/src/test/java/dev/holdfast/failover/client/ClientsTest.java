@@ -8,8 +8,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.gateway.GatewayNodeView;
-import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.maintenance.AdminStateClient;
 import dev.holdfast.failover.maintenance.NodeProbeClient;
@@ -147,7 +147,7 @@ class ClientsTest {
                 .isEqualTo(ProbeOutcome.SUCCESS);
         URI gateway = server("gateway", 200, """
                 {"node":"node-1","tableRevision":8,"inTable":true,"takesTraffic":false,"outstanding":2}""");
-        assertThat(clients.newClient(GatewayNodesApi.class, gateway, TIMEOUT).node(NODE))
+        assertThat(clients.newClient(GatewayApi.class, gateway, TIMEOUT).node(NODE))
                 .isEqualTo(new GatewayNodeView(NODE, new Revision(8), true, false, 2, 0, Optional.empty()));
         assertThat(requests.stream().map(RecordedRequest::line))
                 .containsExactly("POST /api/v1/nodes/node-1/probe", "GET /api/v1/gateway/nodes/node-1");

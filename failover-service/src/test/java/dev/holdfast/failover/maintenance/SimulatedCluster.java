@@ -6,7 +6,6 @@ import dev.holdfast.api.AdminStateRequest;
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.gateway.GatewayNodeView;
-import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.client.HookClientFactory;
@@ -44,6 +43,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
+import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -193,7 +193,7 @@ public final class SimulatedCluster {
                         new NodeProbeClient(timeout -> new ServiceReplicas<NodeProbeApi>(
                                 () -> Map.of("health", this::probe),
                                 ServiceReplicas.newSelector("test", new SimpleMeterRegistry()))),
-                        () -> Map.of(GATEWAY, (GatewayNodesApi) this::queryGateway),
+                        () -> Map.of(GATEWAY, FakeGateway.ofNode(this::queryGateway)),
                         new RestartHookClient(new HookClientFactory(
                                 timeout -> RestClient.builder()
                                         .requestFactory(this::hookRequest)

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.gateway.GatewayTrafficView;
-import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.availability.AvailabilityRecorder;
@@ -61,6 +61,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -180,9 +181,10 @@ abstract class DrPlanTestBase {
     }
 
     private Controller<OperationId> newEngine() {
-        RegionTrafficApi gateway =
-                () -> Optional.ofNullable(traffic).orElseThrow(() -> new ResourceAccessException("refused"));
-        DrillActions drills = new DrillActions(actions, assessor, () -> Map.of("gateway-1", gateway));
+        GatewayApi gateway = FakeGateway.ofTraffic(
+                () -> Optional.ofNullable(traffic).orElseThrow(() -> new ResourceAccessException("refused")));
+        DrillActions drills =
+                new DrillActions(actions, assessor, FakeGateway.clientOf(() -> Map.of("gateway-1", gateway)));
         Supplier<CallRunner> calls = () -> new CallRunner(call -> executor.execute(call), Duration.ZERO);
         ReconcilerRuntime runtime = runtime();
         return runtime.newController(

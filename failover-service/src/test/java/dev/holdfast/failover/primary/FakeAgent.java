@@ -371,6 +371,7 @@ final class FakeAgent implements AgentApi {
                         pendingRestart(),
                         Map.of(),
                         List.of(),
+                        List.of(),
                         List.of())),
                 List.copyOf(slots),
                 new DataLossExposure(lease, Optional.empty(), List.of()));

@@ -68,6 +68,7 @@ public final class HeldCluster {
                 pendingRestart,
                 Map.of(),
                 List.of(),
+                List.of(),
                 List.of());
         scenario.reportMaintenance(
                 node,

@@ -52,6 +52,18 @@ class NodeProblemTest {
     }
 
     @Test
+    void reportsAnUndeclaredParameterThatAwaitsARestart() {
+        NodeParameters parameters = new NodeParameters(
+                "", Optional.empty(), List.of(), Map.of(), List.of(), List.of(), List.of("shared_buffers"));
+        scenario.reportMaintenance(
+                B,
+                new NodeObservation.MaintenanceState(
+                        Optional.empty(), Optional.empty(), Optional.of(parameters), Set.of()));
+
+        assertThat(alertSummaries()).singleElement().asString().startsWith("Node b has changes to shared_buffers");
+    }
+
+    @Test
     void dataLossIsUnknownWhileAuditFails() {
         scenario.withNodeConditions(
                 problem(NodeProblem.Type.AUDIT_FAILED), () -> scenario.reportFollowing(B, A, 1, 100));
@@ -181,7 +193,13 @@ class NodeProblemTest {
 
     private void reportParameters(NodeId node, Optional<NodeParameters.RejectedParameters> rejected) {
         NodeParameters parameters = new NodeParameters(
-                ServerParameters.digest(scenario.parameters), rejected, List.of(), Map.of(), List.of(), List.of());
+                ServerParameters.digest(scenario.parameters),
+                rejected,
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of());
         scenario.reportMaintenance(
                 node,
                 new NodeObservation.MaintenanceState(

@@ -106,7 +106,8 @@ class ParameterRolloutTest {
                     server.pending(),
                     Map.of("max_connections", server.maxConnections()),
                     server.overridden,
-                    List.of("work_mem for role shop"));
+                    List.of("work_mem for role shop"),
+                    List.of("shared_buffers"));
             failoverScenario.reportMaintenance(
                     node,
                     new NodeObservation.MaintenanceState(

@@ -2,7 +2,7 @@ package dev.holdfast.failover.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
@@ -23,6 +23,7 @@ import dev.holdfast.model.traffic.LatencyHistogram;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -56,13 +57,13 @@ class FailingRequestsTest {
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> now);
     private final ClusterStateReplica replica = new ClusterStateReplica(
             store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-    private final FakeGateway gateway = new FakeGateway();
-    private final Map<String, GatewayTrafficApi> gateways = new HashMap<>(Map.of("one", gateway));
+    private final SimulatedGateway gateway = new SimulatedGateway();
+    private final Map<String, GatewayApi> gateways = new HashMap<>(Map.of("one", gateway));
     private final Map<NodeId, Integer> errorPercent = new HashMap<>();
     private Controller<ClusterId> reconciler = newController();
 
     /** Forwards requests to each node that takes traffic whenever it is polled. */
-    private final class FakeGateway implements GatewayTrafficApi {
+    private final class SimulatedGateway extends FakeGateway {
 
         private final Map<NodeId, Long> responses = new HashMap<>();
         private final Map<NodeId, Long> errors = new HashMap<>();
@@ -97,7 +98,8 @@ class FailingRequestsTest {
                     responses.merge(node, sent, Long::sum),
                     errors.merge(node, failed, Long::sum),
                     LatencyHistogram.EMPTY,
-                    ejected.contains(node));
+                    ejected.contains(node),
+                    0L);
         }
     }
 
@@ -171,7 +173,7 @@ class FailingRequestsTest {
 
     @Test
     void replacesNodeThatMostGatewaysEjectRepeatedly() {
-        FakeGateway other = new FakeGateway();
+        SimulatedGateway other = new SimulatedGateway();
         gateways.put("other", other);
         gateway.ejected.add(A);
         run(60);

@@ -2,7 +2,7 @@ package dev.holdfast.failover.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.FailoverClients;
@@ -30,6 +30,7 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class SpareFixtures {
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             HookClientFactory clients,
-            Map<String, GatewayTrafficApi> gateways) {
+            Map<String, GatewayApi> gateways) {
         return SpareReconciler.controller(
                 runtime,
                 replica,
@@ -70,7 +71,7 @@ final class SpareFixtures {
                         },
                         clients,
                         Runnable::run),
-                () -> gateways,
+                FakeGateway.clientOf(() -> gateways),
                 TIMINGS,
                 new FailoverMetrics(
                         runtime.meters(),

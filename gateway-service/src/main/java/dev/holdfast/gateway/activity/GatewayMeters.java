@@ -135,11 +135,12 @@ public final class GatewayMeters {
 
     public void recordAttemptFailure(ClusterId cluster, NodeId node, String failure) {
         Counter.builder("holdfast.gateway.failures")
-                .description("Failed attempts. Failures: refused, unreachable, pool-exhausted, not-sent and stale (a"
-                        + " pooled connection was closed), reset, timeout, oversized (headers), status (502 to"
-                        + " 504), error (other 5xx, or a gRPC server fault), overload,"
-                        + " hedged (a hedged attempt responded first), slow"
-                        + " (exceeded slowAfter)")
+                .description(
+                        "Failed attempts. Failures: refused, unreachable, pool-exhausted, not-sent and stale (a"
+                                + " pooled connection was closed), reset, timeout, oversized (headers), status (502 to"
+                                + " 504), error (other 5xx, or a gRPC server fault), overload,"
+                                + " hedged (a hedged attempt responded first), slow"
+                                + " (exceeded slowAfter), stalled (once for each time that a node is found to respond to nothing)")
                 .tag("cluster", cluster.value())
                 .tag("node", node.value())
                 .tag("failure", failure)

@@ -3,6 +3,7 @@ package dev.holdfast.gateway.activity;
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
 import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.api.gateway.RequestOutcomesView.FailingNodeView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -27,6 +28,9 @@ public interface NodeActivity {
 
     /** Returns the forwarded traffic by cluster and region. */
     List<Forwarded> trafficByRegion();
+
+    /** Returns the nodes that this gateway avoids, or that have failed an attempt since the given time. */
+    List<FailingNodeView> failingNodes(Instant now, Instant since);
 
     /** Returns the last failure of the node that this gateway has observed since startup. */
     Optional<ObservedFailure> lastFailure(NodeId node);

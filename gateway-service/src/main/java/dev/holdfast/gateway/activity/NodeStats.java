@@ -23,6 +23,9 @@ public final class NodeStats implements NodeLoad {
     /** A lower error rate becomes 0, so that a node without errors needs no write per response. */
     private static final double MIN_ERROR_RATE = 0.01;
 
+    /** About half of the time after which a probe fails, so that nodes that fall silent together are all recognized. */
+    private static final long SILENT_NANOS = Duration.ofMillis(100).toNanos();
+
     private final NodeId node;
     private final ClusterId cluster;
     private final Optional<RegionId> region;
@@ -30,11 +33,17 @@ public final class NodeStats implements NodeLoad {
     private final PeakEwmaLatency latency = new PeakEwmaLatency();
     private final LongAdder responses = new LongAdder();
     private final LongAdder errors = new LongAdder();
+    private final LongAdder clientErrors = new LongAdder();
     private final LongAdder totalLatencyNanos = new LongAdder();
     private final AtomicLongArray latencyBuckets = new AtomicLongArray(LatencyHistogram.BUCKETS);
     private volatile double errorRate;
     private volatile long lastResponseAt;
     private volatile boolean hasResponded;
+    private volatile long firstUnansweredAt;
+    private volatile boolean hasUnanswered;
+    private volatile boolean lastAttemptFailed;
+    private volatile long lostAt;
+    private volatile boolean wasLost;
     private volatile @Nullable ObservedFailure lastFailure;
 
     /** @param region empty if the node is no longer in the routing table */
@@ -140,6 +149,52 @@ public final class NodeStats implements NodeLoad {
     public void markResponded(long now) {
         lastResponseAt = now;
         hasResponded = true;
+        hasUnanswered = false;
+    }
+
+    /** Records that a request is sent to the node at the monotonic time {@code now}. */
+    public void markSent(long now) {
+        if (!hasUnanswered) {
+            firstUnansweredAt = now;
+            hasUnanswered = true;
+        }
+    }
+
+    @Override
+    public boolean isSilent(long now) {
+        return hasUnanswered && now - firstUnansweredAt >= SILENT_NANOS && (outstanding() > 0 || lastAttemptFailed);
+    }
+
+    public void setLastAttemptFailed(boolean failed) {
+        if (lastAttemptFailed != failed) {
+            lastAttemptFailed = failed;
+        }
+    }
+
+    @Override
+    public boolean hasLastAttemptFailed() {
+        return lastAttemptFailed;
+    }
+
+    /** Records that the requests that are waiting for the node at {@code now} are not expected to get a response. */
+    public void markLost(long now) {
+        lostAt = now;
+        wasLost = true;
+    }
+
+    /** Returns whether {@link #markLost} has been called since the given monotonic time. */
+    public boolean wasLostSince(long since) {
+        return wasLost && lostAt - since >= 0;
+    }
+
+    /** Notes that a recorded response has a 4xx status. */
+    public void recordClientError() {
+        clientErrors.increment();
+    }
+
+    /** Read this before {@link #responses}, so that it cannot exceed them. */
+    long clientErrors() {
+        return clientErrors.sum();
     }
 
     /** Returns whether the node has responded to any request since the given monotonic time. */

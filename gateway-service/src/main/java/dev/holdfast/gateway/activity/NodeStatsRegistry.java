@@ -3,7 +3,9 @@ package dev.holdfast.gateway.activity;
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
 import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.api.gateway.RequestOutcomesView.FailingNodeView;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
+import dev.holdfast.gateway.ejection.EjectedNodes;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.ClusterNodes;
 import dev.holdfast.gateway.routing.RoutedCluster;
@@ -15,6 +17,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.traffic.LatencyHistogram;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * An entry exists while the table routes the cluster to the node or a request is in flight.
  */
 public final class NodeStatsRegistry implements NodeActivity {
+
+    private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(30);
 
     private final Map<NodeId, Map<ClusterId, NodeStats>> statsByNode = new ConcurrentHashMap<>();
     private final RegionTrafficTotals totals = new RegionTrafficTotals();
@@ -104,9 +110,8 @@ public final class NodeStatsRegistry implements NodeActivity {
         int open = connections.applyAsInt(node);
         ClusterNodes cluster = current.clusterOf(node);
         Target target = cluster == null ? null : cluster.serving(node);
-        Optional<Instant> ejectedUntil = cluster == null
-                ? Optional.empty()
-                : outlierDetector.ejectedNodes(cluster.id()).until(node);
+        Optional<Instant> ejectedUntil =
+                cluster == null ? Optional.empty() : outlierDetector.ejectedUntil(cluster.id(), node);
         return new GatewayNodeView(
                 node,
                 current.revision(),
@@ -133,6 +138,7 @@ public final class NodeStatsRegistry implements NodeActivity {
     private NodeTrafficView trafficOf(NodeId node) {
         GatewayNodeView now = nodeView(node);
         Collection<NodeStats> stats = statsByCluster(node).values();
+        long clientErrors = stats.stream().mapToLong(NodeStats::clientErrors).sum();
         long errors = stats.stream().mapToLong(NodeStats::errors).sum();
         return new NodeTrafficView(
                 node,
@@ -141,7 +147,26 @@ public final class NodeStatsRegistry implements NodeActivity {
                 stats.stream().mapToLong(NodeStats::responses).sum(),
                 errors,
                 stats.stream().map(NodeStats::latencyHistogram).reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus),
-                now.ejectedUntil().isPresent());
+                now.ejectedUntil().isPresent(),
+                clientErrors);
+    }
+
+    @Override
+    public List<FailingNodeView> failingNodes(Instant now, Instant since) {
+        return statsByNode.values().stream()
+                .flatMap(known -> known.values().stream())
+                .flatMap(stats -> stats.lastFailure().stream().flatMap(failure -> {
+                    EjectedNodes ejected = outlierDetector.ejectedNodes(stats.cluster());
+                    // Without requests, nothing finds out that a node accepts connections again.
+                    boolean avoided = ejected.contains(stats.node())
+                            || ejected.isHalfOpen(stats.node())
+                            || (ejected.isUnreachable(stats.node())
+                                    && failure.at().plus(FAILURE_LIFETIME).isAfter(now));
+                    return avoided || failure.at().isAfter(since)
+                            ? Stream.of(new FailingNodeView(stats.cluster(), stats.node(), failure.kind(), avoided))
+                            : Stream.empty();
+                }))
+                .toList();
     }
 
     @Override

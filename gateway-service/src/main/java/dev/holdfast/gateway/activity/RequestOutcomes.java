@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.activity;
 
-import dev.holdfast.api.gateway.RequestOutcomesApi;
 import dev.holdfast.api.gateway.RequestOutcomesView;
+import dev.holdfast.api.gateway.RequestOutcomesView.FailingNodeView;
 import dev.holdfast.api.gateway.RequestOutcomesView.OutcomesInSecond;
 import dev.holdfast.model.id.ClusterId;
 import java.time.Instant;
@@ -10,73 +10,84 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.springframework.http.HttpHeaders;
 
 /** Counts the good and bad client requests of each cluster by the second in which they end. Thread-safe. */
 public final class RequestOutcomes {
 
-    /** A client that gives up sooner has not been waiting for a cluster that hangs. */
-    private static final long MIN_ABANDONED_MILLIS = 1000;
+    /** Marks a request that a global gateway forwards and counts. The regional gateway removes it. */
+    public static final String RELAYED_HEADER = "Holdfast-Relayed";
 
     private final InstantSource clock;
     private final Instant startedAt;
-    private final Map<ClusterId, Series> clusters = new ConcurrentHashMap<>();
+    private final Map<ClusterId, Counts> clusters = new ConcurrentHashMap<>();
+
+    private record Counts(Series direct, Series relayed) {}
 
     public RequestOutcomes(InstantSource clock) {
         this.clock = clock;
         this.startedAt = clock.instant();
     }
 
-    public void recordGood(ClusterId cluster) {
-        series(cluster).record(clock.millis(), true, 0);
+    /** Returns whether a request with these headers has come from a global gateway. */
+    public static boolean isRelayed(HttpHeaders headers) {
+        return headers.containsHeader(RELAYED_HEADER);
     }
 
-    public void recordBad(ClusterId cluster, long nanos) {
-        series(cluster).record(clock.millis(), false, TimeUnit.NANOSECONDS.toMillis(nanos));
+    public void recordGood(ClusterId cluster, boolean relayed) {
+        series(cluster, relayed).record(clock.millis(), true, 0);
     }
 
-    /**
-     * Records a request whose client left before the response. It is bad if the client waited and no other request
-     * succeeded meanwhile. Otherwise it does not count, so that abandoned long polls are no errors.
-     */
-    public void recordAbandoned(ClusterId cluster, long nanos) {
-        long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
-        if (millis >= MIN_ABANDONED_MILLIS
-                && series(cluster).lastGoodAt < clock.millis() - millis + MIN_ABANDONED_MILLIS / 10) {
-            recordBad(cluster, nanos);
+    public void recordBad(ClusterId cluster, long nanos, boolean relayed) {
+        series(cluster, relayed).record(clock.millis(), false, TimeUnit.NANOSECONDS.toMillis(nanos));
+    }
+
+    private Series series(ClusterId cluster, boolean relayed) {
+        Counts counts = clusters.get(cluster);
+        if (counts == null) {
+            counts = clusters.computeIfAbsent(cluster, _ -> new Counts(new Series(), new Series()));
         }
-    }
-
-    private Series series(ClusterId cluster) {
-        Series known = clusters.get(cluster);
-        return known != null ? known : clusters.computeIfAbsent(cluster, _ -> new Series());
+        return relayed ? counts.relayed() : counts.direct();
     }
 
     void remove(ClusterId cluster) {
         clusters.remove(cluster);
     }
 
-    /** Returns the counts of the last {@code seconds} for the clusters that match. */
-    public RequestOutcomesView view(boolean global, int seconds, Predicate<ClusterId> filter) {
+    /** Returns the counts of the last {@code seconds}, and the failing nodes, for the clusters that match. */
+    public RequestOutcomesView view(boolean global, int seconds, Predicate<ClusterId> filter, NodeActivity nodes) {
         Instant now = clock.instant();
-        Map<ClusterId, List<OutcomesInSecond>> recent = new TreeMap<>();
-        clusters.forEach((cluster, series) -> {
-            List<OutcomesInSecond> counts = series.since(now.getEpochSecond() - seconds);
-            if (!counts.isEmpty() && filter.test(cluster)) {
-                recent.put(cluster, counts);
+        long first = now.getEpochSecond() - seconds;
+        Map<ClusterId, List<OutcomesInSecond>> all = new TreeMap<>();
+        Map<ClusterId, List<OutcomesInSecond>> direct = new TreeMap<>();
+        clusters.forEach((cluster, counts) -> {
+            List<OutcomesInSecond> own = counts.direct().since(first);
+            List<OutcomesInSecond> relayed = counts.relayed().since(first);
+            Map<Long, OutcomesInSecond> sums = new TreeMap<>();
+            Stream.concat(own.stream(), relayed.stream())
+                    .forEach(each -> sums.merge(each.second(), each, OutcomesInSecond::plus));
+            if (!sums.isEmpty() && filter.test(cluster)) {
+                all.put(cluster, List.copyOf(sums.values()));
+                if (!relayed.isEmpty()) {
+                    direct.put(cluster, own);
+                }
             }
         });
-        return new RequestOutcomesView(global, startedAt, now, recent);
+        List<FailingNodeView> failing = nodes.failingNodes(now, Instant.ofEpochSecond(first)).stream()
+                .filter(node -> filter.test(node.cluster()))
+                .toList();
+        return new RequestOutcomesView(global, startedAt, now, all, Optional.of(direct), Optional.of(failing));
     }
 
     private static final class Series {
 
         private final Deque<OutcomesInSecond> completed = new ArrayDeque<>();
-        private volatile long lastGoodAt;
         private long second;
         private long good;
         private long bad;
@@ -89,7 +100,6 @@ public final class RequestOutcomes {
             }
             if (isGood) {
                 good++;
-                lastGoodAt = now;
             } else {
                 bad++;
                 waitedMillis = Math.max(waitedMillis, waited);
@@ -100,7 +110,7 @@ public final class RequestOutcomes {
             if (good + bad > 0) {
                 completed.add(current());
             }
-            if (completed.size() > RequestOutcomesApi.RETENTION.toSeconds()) {
+            if (completed.size() > RequestOutcomesView.RETENTION.toSeconds()) {
                 completed.remove();
             }
             second = next;
@@ -115,7 +125,7 @@ public final class RequestOutcomes {
 
         synchronized List<OutcomesInSecond> since(long first) {
             return Stream.concat(completed.stream(), Stream.of(current()))
-                    .filter(counts -> counts.second() >= first)
+                    .filter(counts -> counts.second() >= first && counts.good() + counts.bad() > 0)
                     .toList();
         }
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * The nodes that are eligible for the next request to a cluster.
  *
  * @param tiers in priority order; empty if no node can accept a request
- * @param panic whether too few nodes are available, so that all serving nodes are candidates, including unhealthy ones
+ * @param panic whether too few nodes are available, so that unhealthy nodes are candidates too
  */
 record Candidates(List<Tier> tiers, boolean panic) {
 
@@ -41,21 +41,31 @@ record Candidates(List<Tier> tiers, boolean panic) {
         tiers = List.copyOf(tiers);
     }
 
-    /** Returns the healthy nodes that are not ejected. Ejections are ignored if they would leave no node. */
+    /** Returns the healthy nodes that are not excluded. */
     static List<Target> availableTargets(Collection<Target> serving, EjectedNodes ejected) {
-        List<Target> healthy = serving.stream().filter(Target::healthy).toList();
-        List<Target> available = healthy.stream()
+        return withoutExcluded(serving.stream().filter(Target::healthy).toList(), ejected);
+    }
+
+    /** Ejections, and then failed connections, are ignored if they would leave no node. */
+    private static List<Target> withoutExcluded(Collection<Target> targets, EjectedNodes ejected) {
+        List<Target> reachable = targets.stream()
+                .filter(target -> !ejected.isUnreachable(target.id()))
+                .toList();
+        List<Target> working = reachable.stream()
                 .filter(target -> !ejected.contains(target.id()))
                 .toList();
-        return available.isEmpty() ? healthy : available;
+        if (!working.isEmpty()) {
+            return working;
+        }
+        return reachable.isEmpty() ? List.copyOf(targets) : reachable;
     }
 
     /**
-     * Selects the {@code available} nodes, or all serving nodes if availability is below the panic threshold. Multiple
-     * tiers that together have enough capacity do not panic, however many nodes of one tier are down. Neither does a
+     * Selects the {@code available} nodes, or ignores the verdicts if availability is below the panic threshold.
+     * Multiple tiers that together have enough capacity do not panic, however many nodes of one tier are down. Neither does a
      * cluster with an available spare, which shows that the health check is passable.
      */
-    static Candidates of(RoutedCluster cluster, List<Target> available) {
+    static Candidates of(RoutedCluster cluster, List<Target> available, EjectedNodes ejected) {
         Collection<Target> serving = cluster.serving();
         Map<Integer, Integer> totalWeightByTier = cluster.weightByTier();
         Map<Integer, List<Target>> byTier =
@@ -63,12 +73,15 @@ record Candidates(List<Tier> tiers, boolean panic) {
         double sum = byTier.entrySet().stream()
                 .mapToDouble(tier -> tierCapacity(tier, totalWeightByTier))
                 .sum();
-        boolean enough = totalWeightByTier.size() > 1 && sum >= 1;
+        List<Target> working = available.stream()
+                .filter(target -> !ejected.isExcluded(target.id()))
+                .toList();
+        boolean enough = totalWeightByTier.size() > 1 && sum >= 1 && !working.isEmpty();
         int threshold = cluster.settings().balancing().panicThreshold();
         boolean hasSpare = !cluster.fallbackSpares().isEmpty()
                 || available.stream().anyMatch(target -> cluster.isSpare(target.id()));
-        if (!enough && !hasSpare && available.size() * 100 < threshold * serving.size()) {
-            return new Candidates(List.of(new Tier(0, 1, List.copyOf(serving))), true);
+        if (!enough && !hasSpare && working.size() * 100 < threshold * serving.size()) {
+            return new Candidates(List.of(new Tier(0, 1, withoutExcluded(serving, ejected))), true);
         }
         List<Tier> tiers = new ArrayList<>();
         double remaining = 1;

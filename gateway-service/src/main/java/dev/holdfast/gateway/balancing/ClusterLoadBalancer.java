@@ -98,7 +98,12 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
 
     /** Returns whether {@link #choose} would currently find an untried node. */
     public boolean hasUntried(NodeRequest request) {
-        return subsetBalancerFor(request).hasUntried(request.attempted());
+        return subsetBalancerFor(request).hasUntried(request.attempted(), false);
+    }
+
+    /** Returns whether {@link #choose} would currently find an untried node that is not {@link NodeLoad#isSilent silent}. */
+    public boolean hasUntriedResponding(NodeRequest request) {
+        return subsetBalancerFor(request).hasUntried(request.attempted(), true);
     }
 
     /**
@@ -115,7 +120,7 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
                 && subsetBalancerFor(request).isPinnedTo(request, target);
     }
 
-    /** Returns whether the cluster is in panic mode, which uses all nodes regardless of health. */
+    /** Returns whether the cluster is in panic mode, which ignores the health checks. */
     public boolean isInPanic() {
         return subsetBalancerFor(NodeRequest.ANY).isInPanic();
     }

@@ -15,4 +15,14 @@ public interface NodeLoad {
 
     /** Returns the fraction of the last few responses that were errors, from 0 to 1. */
     double errorRate();
+
+    /** Returns whether the node's last attempt ended in a way that would be retried on another node. */
+    boolean hasLastAttemptFailed();
+
+    /**
+     * Returns whether requests have been waiting for a noticeable time, during which the node has sent no response.
+     *
+     * @param now the current monotonic time
+     */
+    boolean isSilent(long now);
 }

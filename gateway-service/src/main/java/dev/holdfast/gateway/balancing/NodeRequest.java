@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param retryable whether the request can be retried on another node
  * @param client the client address for geographic routing, or null if it is unknown
  * @param boundNode the node that authenticated the client connection, or null
+ * @param trial the node to prefer, in order to find out whether it still responds, or null
  */
 public record NodeRequest(
         long key,
@@ -22,7 +23,8 @@ public record NodeRequest(
         @Nullable String session,
         boolean retryable,
         @Nullable InetAddress client,
-        @Nullable NodeId boundNode) {
+        @Nullable NodeId boundNode,
+        @Nullable NodeId trial) {
 
-    static final NodeRequest ANY = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, null, null);
+    static final NodeRequest ANY = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, null, null, null);
 }

@@ -3,6 +3,7 @@ package dev.holdfast.gateway.balancing;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -12,8 +13,10 @@ import org.springframework.cloud.client.ServiceInstance;
  * @param cluster the cluster at the time of selection
  * @param panic whether the node was selected in panic mode
  * @param maxRequests maximum in-flight requests to the node, including this one
+ * @param unreachable the nodes that could serve such a request if they accepted connections
  */
-public record SelectedNode(RoutedCluster cluster, Target target, boolean panic, int maxRequests)
+public record SelectedNode(
+        RoutedCluster cluster, Target target, boolean panic, int maxRequests, List<Target> unreachable)
         implements ServiceInstance {
 
     @Override

@@ -14,9 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +47,7 @@ final class SubsetBalancer {
      *
      * @param cluster the complete cluster from the routing table
      * @param fallback the inactive spares; if {@code tierSelector} has them instead, the ejected nodes
+     * @param unreachable the nodes that would be used if they accepted connections
      * @param validUntil the monotonic time of the next slow start weight increase
      */
     private record Selection(
@@ -55,12 +59,12 @@ final class SubsetBalancer {
             StickySessions sessions,
             NodeConcurrencyLimit limit,
             SlowStart starts,
+            List<Target> unreachable,
             long validUntil) {
 
         /** A node at its concurrency limit is not lost, so spares do not take its overflow. */
         boolean needsFallback(AttemptedNodes attempted) {
-            return attempted.targets().size() >= ATTEMPTS_BEFORE_FALLBACK
-                    || !tierSelector.hasUntried(attempted, _ -> true);
+            return attempted.counted() >= ATTEMPTS_BEFORE_FALLBACK || !tierSelector.hasUntried(attempted, _ -> true);
         }
 
         boolean hasUntried(AttemptedNodes attempted, Predicate<Target> among) {
@@ -69,7 +73,7 @@ final class SubsetBalancer {
         }
 
         SelectedNode select(Target target, int maxRequests) {
-            return new SelectedNode(cluster, target, panic, maxRequests);
+            return new SelectedNode(cluster, target, panic, maxRequests, unreachable);
         }
     }
 
@@ -109,22 +113,45 @@ final class SubsetBalancer {
         return picked == null ? null : current.select(picked, limit.configuredLimit());
     }
 
-    private static @Nullable Target pick(Selection current, NodeRequest request, Predicate<Target> hasCapacity) {
+    private @Nullable Target pick(Selection current, NodeRequest request, Predicate<Target> hasCapacity) {
         Target sticky = current.sessions().pick(current.tierSelector(), request, hasCapacity);
         if (sticky != null) {
             return sticky;
         }
-        Target fallback = current.needsFallback(request.attempted())
-                ? current.fallback().pick(request.key(), request.attempted(), hasCapacity)
-                : null;
-        return fallback != null
-                ? fallback
-                : current.tierSelector().pick(request.key(), request.attempted(), hasCapacity);
+        NodeId trial = request.trial();
+        Target preferred = null;
+        if (trial != null) {
+            preferred = pickUntried(
+                    current, request, hasCapacity.and(target -> target.id().equals(trial)));
+        } else if (!request.attempted().targets().isEmpty()) {
+            // Most of the remaining nodes may have the fault of the first one, and not be ejected yet.
+            Predicate<Target> hasFailed = target -> loadOf(target.id()).hasLastAttemptFailed();
+            preferred = pickUntried(
+                    current, request, hasCapacity.and(isResponding()).and(hasFailed.negate()));
+            preferred = preferred != null ? preferred : pickUntried(current, request, hasCapacity.and(isResponding()));
+        }
+        return preferred != null ? preferred : pickUntried(current, request, hasCapacity);
     }
 
-    boolean hasUntried(AttemptedNodes attempted) {
+    private static @Nullable Target pickUntried(Selection current, NodeRequest request, Predicate<Target> among) {
+        Target fallback = current.needsFallback(request.attempted())
+                ? current.fallback().pick(request.key(), request.attempted(), among)
+                : null;
+        return fallback != null ? fallback : current.tierSelector().pick(request.key(), request.attempted(), among);
+    }
+
+    private Predicate<Target> isResponding() {
+        long now = context.nanoClock().getAsLong();
+        return target -> !loadOf(target.id()).isSilent(now);
+    }
+
+    boolean hasUntried(AttemptedNodes attempted, boolean responding) {
         Selection current = currentSelection();
-        return current != null && current.hasUntried(attempted, current.limit().withinConfiguredLimit());
+        if (current == null) {
+            return false;
+        }
+        Predicate<Target> hasCapacity = current.limit().withinConfiguredLimit();
+        return current.hasUntried(attempted, responding ? hasCapacity.and(isResponding()) : hasCapacity);
     }
 
     boolean wasAtCapacity(AttemptedNodes attempted) {
@@ -174,7 +201,8 @@ final class SubsetBalancer {
         List<Target> available = Candidates.availableTargets(subset.serving(), ejected);
         SlowStart starts = slowStart.get();
         long now = context.nanoClock().getAsLong();
-        Candidates candidates = Candidates.of(subset, starts.applyWeights(available, balancing.slowStart(), now));
+        Candidates candidates =
+                Candidates.of(subset, starts.applyWeights(available, balancing.slowStart(), now), ejected);
         logPanicChange(candidates.panic(), cached != null && cached.panic(), subset);
         List<Target> spares = Candidates.availableTargets(subset.fallbackSpares(), ejected);
         Candidates fallback = Candidates.ofSpares(subset, spares);
@@ -187,26 +215,41 @@ final class SubsetBalancer {
                 buildTierSelector(
                         sparesFirst ? fallback : candidates, balancing, cached == null ? null : cached.tierSelector()),
                 buildTierSelector(sparesFirst ? candidates : fallback, balancing, null),
-                StickySessions.of(cluster, balancing.stickyCookie(), sparesFirst ? spares : available),
+                StickySessions.of(
+                        cluster, balancing.stickyCookie(), sparesFirst ? spares : withoutDead(available, candidates)),
                 new NodeConcurrencyLimit(
                         routed.settings().limits(),
                         ejected,
                         node -> loadOf(node).outstanding()),
                 starts,
+                Stream.concat(subset.serving().stream(), subset.fallbackSpares().stream())
+                        .filter(target ->
+                                ejected.isUnreachable(target.id()) && (target.healthy() || candidates.panic()))
+                        .toList(),
                 now + SlowStart.stepNanos(balancing.slowStart()));
         selection = built;
         return built;
     }
 
+    /** In panic mode, an unhealthy node can be a candidate while the healthy ones accept no connection. */
+    private static List<Target> withoutDead(List<Target> available, Candidates candidates) {
+        if (!candidates.panic()) {
+            return available;
+        }
+        Set<NodeId> used =
+                candidates.tiers().getFirst().targets().stream().map(Target::id).collect(Collectors.toSet());
+        return available.stream().filter(target -> used.contains(target.id())).toList();
+    }
+
     private static boolean allEjected(List<Target> targets, EjectedNodes ejected) {
-        return targets.stream().map(Target::id).allMatch(ejected::contains);
+        return targets.stream().map(Target::id).allMatch(ejected::isExcluded);
     }
 
     private void logPanicChange(boolean panic, boolean before, RoutedCluster subset) {
         if (panic && !before) {
             log.warn(
                     "Cluster {} entered panic mode: less than {}% of its {} serving nodes are available; "
-                            + "routing to all of them",
+                            + "ignoring their health checks",
                     name,
                     subset.settings().balancing().panicThreshold(),
                     subset.serving().size());

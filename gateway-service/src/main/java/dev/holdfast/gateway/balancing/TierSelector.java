@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects a tier by its share, then a target in that tier by the balancing policy. A retry stays in its tier while the
- * tier has an untried target.
+ * tier has an untried target that the caller accepts.
  */
 final class TierSelector {
 

@@ -2,6 +2,7 @@ package dev.holdfast.gateway.cache;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.gateway.activity.RequestOutcomes;
 import dev.holdfast.gateway.cache.CacheStatus.ForwardReason;
 import dev.holdfast.gateway.cache.Freshness.Usability;
 import dev.holdfast.gateway.cache.RequestCoalescer.Fetch;
@@ -228,7 +229,11 @@ final class CachedRequest {
         String outcome = remaining.isPositive() ? "cached" : "stale";
         return write(cached, CacheStatus.formatHit(remaining)).doFinally(_ -> {
             cache.meters().recordRequest(match.cluster().id(), outcome, now() - startedAt);
-            cache.meters().outcomes().recordGood(match.cluster().id());
+            cache.meters()
+                    .outcomes()
+                    .recordGood(
+                            match.cluster().id(),
+                            RequestOutcomes.isRelayed(exchange.getRequest().getHeaders()));
         });
     }
 

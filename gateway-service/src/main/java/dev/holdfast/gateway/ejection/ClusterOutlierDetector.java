@@ -35,6 +35,17 @@ final class ClusterOutlierDetector {
     /** Requests per second that make the failure rate significant. With fewer, retries suffice for the whole window. */
     private static final int BUSY_NODE_REQUESTS = 50;
 
+    /** A node that fails this share of its requests, or this many in a row, cannot take those of another node. */
+    private static final int STRAINED_PERCENT = 10;
+
+    private static final int STRAINED_FAILURES = 3;
+
+    /** An older success does not show that a node works now. */
+    private static final long RECENT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /** Limits how often a node is tried again because no other one serves. */
+    private static final long MIN_EJECTION_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final ClusterId cluster;
     private final LongSupplier nanoClock;
     private final Map<NodeId, NodeFailureState> failing = new ConcurrentHashMap<>();
@@ -62,22 +73,44 @@ final class ClusterOutlierDetector {
         return ejected;
     }
 
-    void recordSuccess(NodeId node) {
+    /** Records the result of connecting to the node. Returns whether it differs from the previous one. */
+    boolean recordConnection(NodeId node, boolean connected) {
+        if (ejected.isUnreachable(node) != connected) {
+            return false;
+        }
+        synchronized (this) {
+            EjectedNodes before = ejected;
+            ejected = before.withUnreachable(node, !connected);
+            if (ejected == before) {
+                return false;
+            }
+        }
+        if (connected) {
+            log.info("Cluster {}: node {} accepts connections again", cluster, node);
+        } else {
+            log.warn("Cluster {}: node {} accepts no connection", cluster, node);
+        }
+        return true;
+    }
+
+    void recordSuccess(NodeId node, long now) {
         NodeFailureState state = failing.get(node);
         if (state != null && state.tracking) {
-            recordSuccess(node, state);
+            recordSuccess(node, state, now);
             return;
         }
         SuccessCounter counter = successCounters.get(node);
         if (counter == null) {
-            counter = successCounters.computeIfAbsent(node, _ -> new SuccessCounter(nanoClock.getAsLong()));
+            counter = successCounters.computeIfAbsent(node, _ -> new SuccessCounter(now));
         }
         counter.successes.increment();
+        counter.lastAt = now;
     }
 
-    private synchronized void recordSuccess(NodeId node, NodeFailureState state) {
+    private synchronized void recordSuccess(NodeId node, NodeFailureState state, long now) {
         state.consecutiveFailures = 0;
-        state.consecutiveRefusals = 0;
+        state.consecutiveErrors = 0;
+        state.lastSuccessAt = now;
         // Responses during the ejection do not count toward ending the half-open state.
         state.consecutiveSuccesses = ejected.contains(node) ? 0 : state.consecutiveSuccesses + 1;
         state.window.recordOutcome(null);
@@ -102,14 +135,13 @@ final class ClusterOutlierDetector {
         }
         state.consecutiveSuccesses = 0;
         state.consecutiveFailures += kind.isOutage() ? 1 : 0;
-        state.consecutiveRefusals = kind == FailureKind.REFUSED ? state.consecutiveRefusals + 1 : 0;
+        state.consecutiveErrors++;
         state.window.recordOutcome(kind);
         EjectedNodes current = ejectedNodesAt(now);
         Target target = routed.serving(node);
         // An inactive spare sees mostly requests that fail everywhere, so it is ejected only in favor of another spare.
         boolean ejectable = target != null
-                ? target.healthy()
-                : routed.isSpare(node) && !remainingSpares(routed, node).isEmpty();
+                || (routed.isSpare(node) && !remainingSpares(routed, node).isEmpty());
         if (!ejectable || current.contains(node)) {
             return false;
         }
@@ -122,6 +154,7 @@ final class ClusterOutlierDetector {
         Optional<Duration> decided = EjectionDecider.decide(settings, input);
         decided.ifPresent(time -> {
             state.ejections = earlier + 1;
+            state.lastStart = now;
             state.lastEnd = now + time.toNanos();
             ejected = current.with(node, new EjectedNodes.Expiry(state.lastEnd, wallClock.plus(time)));
             log.warn(
@@ -134,7 +167,51 @@ final class ClusterOutlierDetector {
                     input.stats().recent().failures(),
                     input.stats().recent().requests());
         });
+        if (decided.isEmpty() && ejected.size() > 0 && !canRemainingNodesServe(routed, now)) {
+            endEjections(wallClock, now);
+        }
         return decided.isPresent();
+    }
+
+    /** Beyond the cap, it suffices that the remaining nodes are overloaded, which the ejections may have caused. */
+    private boolean canRemainingNodesServe(RoutedCluster routed, long now) {
+        boolean withinCap = ejected.size() * 100
+                <= routed.settings().ejection().maxEjectionPercent()
+                        * routed.serving().size();
+        return Stream.concat(routed.serving().stream(), routed.fallbackSpares().stream())
+                .filter(target -> canTakeRequests(target, now))
+                .map(target -> failing.get(target.id()))
+                .anyMatch(state -> state == null
+                        || (state.consecutiveErrors < STRAINED_FAILURES && (withinCap || !state.isOverloaded(now))));
+    }
+
+    /** Makes the ejected nodes half-open, because they may be no worse than the remaining ones. */
+    synchronized void endEjections(Instant wallClock, long now) {
+        failing.forEach((node, state) -> {
+            if (ejected.contains(node) && now - state.lastStart >= MIN_EJECTION_NANOS) {
+                state.ejections--;
+                state.lastEnd = now;
+                ejected = ejected.with(node, new EjectedNodes.Expiry(now, wallClock));
+            }
+        });
+        removeExpired(now);
+    }
+
+    /** An unhealthy node receives requests in panic mode. */
+    private boolean canTakeRequests(Target target, long now) {
+        return !ejected.isExcluded(target.id()) && (target.healthy() || isServing(target.id(), now));
+    }
+
+    /** Returns whether the node has served a request recently, and has failed hardly any. */
+    private boolean isServing(NodeId node, long now) {
+        NodeFailureState state = failing.get(node);
+        if (state != null && state.tracking) {
+            return state.consecutiveErrors == 0
+                    && now - state.lastSuccessAt < RECENT_NANOS
+                    && state.lastSecondCounts(now).failurePercent() < STRAINED_PERCENT;
+        }
+        SuccessCounter counter = successCounters.get(node);
+        return counter != null && now - counter.lastAt < RECENT_NANOS;
     }
 
     private EjectionDecider.Input ejectionInput(
@@ -142,15 +219,18 @@ final class ClusterOutlierDetector {
         int alreadyEjected = 0;
         int others = 0;
         int othersPercent = 0;
+        int servingPercent = Integer.MAX_VALUE;
         // A busy node is evaluated on its last second, so that a persistent failure ejects it quickly.
         Counts lastSecond = state.lastSecondCounts(now);
         boolean useLastSecond = lastSecond.requests() >= BUSY_NODE_REQUESTS;
         for (Target target : routed.serving()) {
             if (ejected.contains(target.id())) {
                 alreadyEjected++;
-            } else if (target.healthy() && !target.id().equals(node)) {
+            } else if (!target.id().equals(node) && canTakeRequests(target, now)) {
+                int percent = failurePercent(target.id(), useLastSecond, now);
                 others++;
-                othersPercent += failurePercent(target.id(), useLastSecond, now);
+                othersPercent += percent;
+                servingPercent = isServing(target.id(), now) ? Math.min(servingPercent, percent) : servingPercent;
             }
         }
         List<NodeId> spares = remainingSpares(routed, node);
@@ -163,12 +243,13 @@ final class ClusterOutlierDetector {
         FailureStats stats = new FailureStats(
                 last,
                 state.consecutiveFailures,
-                state.consecutiveRefusals,
                 useLastSecond ? lastSecond : state.windowCounts(now),
-                others == 0 ? 0 : othersPercent / others,
+                // One node without errors shows that the requests can be served, however many others fail.
+                servingPercent < STRAINED_PERCENT ? servingPercent : othersPercent / Math.max(1, others),
                 ejected.isHalfOpen(node));
+        boolean othersHaveCapacity = servingPercent <= 100 || !spares.isEmpty();
         return new EjectionDecider.Input(
-                stats, earlier, routed.serving().size(), alreadyEjected, others, !spares.isEmpty());
+                stats, earlier, routed.serving().size(), alreadyEjected, others, othersHaveCapacity);
     }
 
     /** Returns the spares that would take all traffic without the node; empty if a regular node can still serve. */
@@ -179,7 +260,7 @@ final class ClusterOutlierDetector {
         List<NodeId> remaining = Stream.concat(routed.serving().stream(), routed.fallbackSpares().stream())
                 .filter(Target::healthy)
                 .map(Target::id)
-                .filter(other -> !other.equals(node) && !ejected.contains(other) && !isDown(routed, other))
+                .filter(other -> !other.equals(node) && !ejected.isExcluded(other) && !isDown(routed, other))
                 .toList();
         return remaining.stream().allMatch(routed::isSpare) ? remaining : List.of();
     }
@@ -187,8 +268,7 @@ final class ClusterOutlierDetector {
     private boolean isDown(RoutedCluster routed, NodeId node) {
         NodeFailureState state = failing.get(node);
         return state != null
-                && EjectionDecider.isDown(
-                        routed.settings().ejection(), state.consecutiveFailures, state.consecutiveRefusals);
+                && state.consecutiveFailures >= routed.settings().ejection().consecutiveFailures();
     }
 
     private int failurePercent(NodeId node, boolean useLastSecond, long now) {
@@ -226,11 +306,13 @@ final class ClusterOutlierDetector {
         /** Failures since the last success. */
         private int consecutiveFailures;
 
-        /** The number of refused connections at the end of those failures. */
-        private int consecutiveRefusals;
+        /** Failures of any kind since the last success. */
+        private int consecutiveErrors;
 
         private int consecutiveSuccesses;
         private int ejections;
+        private long lastSuccessAt;
+        private long lastStart;
         private long lastEnd;
 
         NodeFailureState(FailureRateWindow window) {
@@ -246,6 +328,11 @@ final class ClusterOutlierDetector {
         private int failurePercent(boolean useLastSecond, long now) {
             int windowPercent = windowCounts(now).failurePercent();
             return useLastSecond ? Math.max(lastSecondCounts(now).failurePercent(), windowPercent) : windowPercent;
+        }
+
+        private boolean isOverloaded(long now) {
+            Counts counts = lastSecondCounts(now);
+            return counts.failures() >= STRAINED_FAILURES && counts.failurePercent() >= STRAINED_PERCENT;
         }
 
         private Counts lastSecondCounts(long now) {
@@ -264,9 +351,11 @@ final class ClusterOutlierDetector {
 
         private final LongAdder successes = new LongAdder();
         private final long since;
+        private volatile long lastAt;
 
         SuccessCounter(long since) {
             this.since = since;
+            this.lastAt = since;
         }
     }
 

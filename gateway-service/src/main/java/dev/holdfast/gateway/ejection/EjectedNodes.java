@@ -3,14 +3,16 @@ package dev.holdfast.gateway.ejection;
 import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
-/** The ejected and half-open nodes of a cluster. Immutable; every change creates a new instance. */
+/** The ejected, half-open and unreachable nodes of a cluster. Immutable; every change creates a new instance. */
 public final class EjectedNodes {
 
-    public static final EjectedNodes NONE = new EjectedNodes(Map.of(), Map.of());
+    public static final EjectedNodes NONE = new EjectedNodes(Map.of(), Map.of(), Set.of());
 
     /**
      * The end of an ejection.
@@ -25,13 +27,27 @@ public final class EjectedNodes {
     /** The end of each half-open period, on the monotonic clock. */
     private final Map<NodeId, Long> halfOpenDeadlines;
 
-    private EjectedNodes(Map<NodeId, Expiry> expiries, Map<NodeId, Long> halfOpenDeadlines) {
+    private final Set<NodeId> unreachable;
+
+    private EjectedNodes(Map<NodeId, Expiry> expiries, Map<NodeId, Long> halfOpenDeadlines, Set<NodeId> unreachable) {
         this.expiries = Map.copyOf(expiries);
         this.halfOpenDeadlines = Map.copyOf(halfOpenDeadlines);
+        this.unreachable = Set.copyOf(unreachable);
     }
 
+    /** Returns whether the node is ejected for its responses, or for their absence. */
     public boolean contains(NodeId node) {
         return expiries.containsKey(node);
+    }
+
+    /** Returns whether the last connection to the node has failed. */
+    public boolean isUnreachable(NodeId node) {
+        return unreachable.contains(node);
+    }
+
+    /** Returns whether the node is ejected or unreachable. */
+    public boolean isExcluded(NodeId node) {
+        return contains(node) || isUnreachable(node);
     }
 
     public Optional<Instant> until(NodeId node) {
@@ -80,20 +96,18 @@ public final class EjectedNodes {
                 remaining.put(node, expiry);
             }
         });
-        return new EjectedNodes(remaining, halfOpen);
+        return new EjectedNodes(remaining, halfOpen, unreachable);
     }
 
-    /** Returns a copy in which the matching nodes are neither ejected nor half-open. */
+    /** Returns a copy in which the matching nodes are neither ejected, half-open nor unreachable. */
     EjectedNodes without(Predicate<NodeId> filter) {
-        if (expiries.keySet().stream().noneMatch(filter)
-                && halfOpenDeadlines.keySet().stream().noneMatch(filter)) {
-            return this;
-        }
         Map<NodeId, Expiry> remaining = new HashMap<>(expiries);
-        remaining.keySet().removeIf(filter);
         Map<NodeId, Long> halfOpen = new HashMap<>(halfOpenDeadlines);
-        halfOpen.keySet().removeIf(filter);
-        return new EjectedNodes(remaining, halfOpen);
+        Set<NodeId> stillUnreachable = new HashSet<>(unreachable);
+        boolean changed = remaining.keySet().removeIf(filter);
+        changed |= halfOpen.keySet().removeIf(filter);
+        changed |= stillUnreachable.removeIf(filter);
+        return changed ? new EjectedNodes(remaining, halfOpen, stillUnreachable) : this;
     }
 
     EjectedNodes with(NodeId node, Expiry expiry) {
@@ -101,6 +115,12 @@ public final class EjectedNodes {
         updated.put(node, expiry);
         Map<NodeId, Long> halfOpen = new HashMap<>(halfOpenDeadlines);
         halfOpen.remove(node);
-        return new EjectedNodes(updated, halfOpen);
+        return new EjectedNodes(updated, halfOpen, unreachable);
+    }
+
+    EjectedNodes withUnreachable(NodeId node, boolean isUnreachable) {
+        Set<NodeId> updated = new HashSet<>(unreachable);
+        boolean changed = isUnreachable ? updated.add(node) : updated.remove(node);
+        return changed ? new EjectedNodes(expiries, halfOpenDeadlines, updated) : this;
     }
 }

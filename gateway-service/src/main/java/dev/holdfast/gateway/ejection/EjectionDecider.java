@@ -14,9 +14,6 @@ final class EjectionDecider {
     /** The minimum for a half-open node. It is lower, so that a node that has not recovered affects few clients. */
     private static final int MIN_REQUESTS_HALF_OPEN = 3;
 
-    /** Two consecutive refusals are not accidental: the node is down, and every request would need a retry. */
-    private static final int REFUSED_CONNECTIONS = 2;
-
     private EjectionDecider() {}
 
     /**
@@ -24,18 +21,12 @@ final class EjectionDecider {
      *
      * @param last the kind of that failure
      * @param consecutiveFailures failures since the last success
-     * @param consecutiveRefusals refused connections at the end of those failures
      * @param recent requests of the last seconds; errors and slow responses count as failures
      * @param othersPercent the recent failure rate of the cluster's other nodes
      * @param halfOpen whether the node has just returned from an ejection
      */
     record FailureStats(
-            FailureKind last,
-            int consecutiveFailures,
-            int consecutiveRefusals,
-            Counts recent,
-            int othersPercent,
-            boolean halfOpen) {}
+            FailureKind last, int consecutiveFailures, Counts recent, int othersPercent, boolean halfOpen) {}
 
     /**
      * The input to an ejection decision.
@@ -43,18 +34,23 @@ final class EjectionDecider {
      * @param earlierEjections previous ejections that have not decayed yet
      * @param serving number of serving nodes in the cluster, healthy or not
      * @param ejected number of those that are ejected, excluding this node
-     * @param others number of other nodes that are healthy and not ejected
-     * @param onlySparesRemain whether another spare is available, and all other nodes are down
+     * @param others number of other nodes that can take its requests
+     * @param othersHaveCapacity whether one of them serves its requests, or only spares remain
      */
     record Input(
-            FailureStats stats, int earlierEjections, int serving, int ejected, int others, boolean onlySparesRemain) {}
+            FailureStats stats,
+            int earlierEjections,
+            int serving,
+            int ejected,
+            int others,
+            boolean othersHaveCapacity) {}
 
     /** Returns the ejection time, or empty if the node is not ejected. The last available node is never ejected. */
     static Optional<Duration> decide(Ejection settings, Input input) {
         boolean withinCap = (input.ejected() + 1) * 100 <= settings.maxEjectionPercent() * input.serving();
-        // The cap protects the remaining regular nodes from overload, so it has no purpose when there are none.
+        // The cap keeps an overload from spreading, so it has no purpose while the remaining nodes keep up.
         boolean replaceable =
-                input.onlySparesRemain() ? settings.maxEjectionPercent() > 0 : withinCap && input.others() > 0;
+                input.others() > 0 && (withinCap || (input.othersHaveCapacity() && settings.maxEjectionPercent() > 0));
         if (!isOutlier(settings, input.stats()) || !replaceable) {
             return Optional.empty();
         }
@@ -69,11 +65,9 @@ final class EjectionDecider {
     }
 
     private static boolean isDown(Ejection settings, FailureStats stats) {
-        return stats.halfOpen() || isDown(settings, stats.consecutiveFailures(), stats.consecutiveRefusals());
-    }
-
-    static boolean isDown(Ejection settings, int consecutiveFailures, int consecutiveRefusals) {
-        return consecutiveFailures >= settings.consecutiveFailures() || consecutiveRefusals >= REFUSED_CONNECTIONS;
+        return stats.halfOpen()
+                || stats.last() == FailureKind.STALLED
+                || stats.consecutiveFailures() >= settings.consecutiveFailures();
     }
 
     /** A cluster-wide failure is not caused by one node, and ejecting nodes would make it worse. */

@@ -2,8 +2,8 @@ package dev.holdfast.gateway.ejection;
 
 /** Classifies a node's bad outcome for outlier detection. */
 public enum FailureKind {
-    /** The node refused the connection. */
-    REFUSED,
+    /** The node has responded to none of several requests, while its peers served theirs. */
+    STALLED,
     /** The node did not respond, or failed with a reset, 502, 503 or 504 on a request that another node then served. */
     FAILED,
     /** The node responded with any other 5xx status, or failed a request that no other node served. */
@@ -16,6 +16,6 @@ public enum FailureKind {
      * they neither extend nor reset the count.
      */
     boolean isOutage() {
-        return this == REFUSED || this == FAILED;
+        return this == STALLED || this == FAILED;
     }
 }

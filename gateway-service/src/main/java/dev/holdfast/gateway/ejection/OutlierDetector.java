@@ -5,8 +5,11 @@ import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +32,34 @@ public final class OutlierDetector {
         return detector == null ? EjectedNodes.NONE : detector.ejectedNodesAt(nanoClock.getAsLong());
     }
 
+    /** Returns when the node's ejection ends. A node that accepts no connection can return within two seconds. */
+    public Optional<Instant> ejectedUntil(ClusterId cluster, NodeId node) {
+        EjectedNodes ejected = ejectedNodes(cluster);
+        return ejected.isUnreachable(node) && !ejected.contains(node)
+                ? Optional.of(clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(2))
+                : ejected.until(node);
+    }
+
     /** Records a successful request. */
     public void recordSuccess(ClusterId cluster, NodeId node) {
-        detectorFor(cluster).recordSuccess(node);
+        detectorFor(cluster).recordSuccess(node, nanoClock.getAsLong());
+    }
+
+    /**
+     * Records whether a new connection to the node was established. Unlike an ejection, excluding a node that accepts
+     * none has no limit, because it would relieve no other node.
+     *
+     * @return whether the result differs from the previous one
+     */
+    public boolean recordConnection(ClusterId cluster, NodeId node, boolean connected) {
+        return detectorFor(cluster).recordConnection(node, connected);
+    }
+
+    /** Lets the ejected nodes be tried again, because the remaining ones do not respond. */
+    public void endEjections(ClusterId cluster) {
+        if (ejectedNodes(cluster).size() > 0) {
+            detectorFor(cluster).endEjections(clock.instant(), nanoClock.getAsLong());
+        }
     }
 
     private ClusterOutlierDetector detectorFor(ClusterId cluster) {

@@ -82,6 +82,7 @@ final class Attempt implements ResponseHandler.Listener {
     /** Guarded by this, like the fields below. */
     private Counted counted = Counted.NOT_YET;
 
+    private boolean discounted;
     private long countedNanos;
     private long countedAt;
     private long responseNanos;
@@ -105,9 +106,17 @@ final class Attempt implements ResponseHandler.Listener {
         this.startedAt = startedAt;
     }
 
-    /** Returns the node's scheme, host and port. */
-    String origin() {
-        return (request.protocol().usesTls() ? "https://" : "http://") + target().address();
+    /** Returns whether the node was selected although its last connection had failed. */
+    boolean wasKnownUnreachable() {
+        return !node.unreachable().isEmpty()
+                && node.unreachable().stream().anyMatch(other -> other.id().equals(target().id()));
+    }
+
+    /** Returns true for the first call only. */
+    synchronized boolean tryMarkDiscounted() {
+        boolean isFirst = !discounted;
+        discounted = true;
+        return isFirst;
     }
 
     SelectedNode node() {
@@ -254,6 +263,9 @@ final class Attempt implements ResponseHandler.Listener {
             countedNanos = waitedNanos;
             countedAt = request.nanoTime();
             nodeStats.recordResponse(waitedNanos, error);
+            if (!error && status.is4xxClientError()) {
+                nodeStats.recordClientError();
+            }
             if (ended.get() || isEndless()) {
                 countResponseTime();
             }

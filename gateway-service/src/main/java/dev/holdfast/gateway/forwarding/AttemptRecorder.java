@@ -3,13 +3,17 @@ package dev.holdfast.gateway.forwarding;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.activity.NodeStats;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.ejection.FailureKind;
 import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.ejection.StallDetector;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.http.RpcStatusReader;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.routing.Target;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,7 +30,14 @@ public final class AttemptRecorder {
     /** The failure tag of a response with a server error from the node itself. */
     private static final String ERROR = "error";
 
+    /** The failure tag of a node that responds to no request while its peers do. */
+    private static final String STALLED = "stalled";
+
+    /** A client that gives up sooner has not been waiting for a node that hangs. */
+    private static final long MIN_ABANDONED_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final RoutingTableHolder table;
+    private final NodeStatsRegistry nodes;
     private final OutlierDetector outlierDetector;
     private final HintSender hints;
     private final GatewayMeters meters;
@@ -35,12 +46,14 @@ public final class AttemptRecorder {
 
     public AttemptRecorder(
             RoutingTableHolder table,
+            NodeStatsRegistry nodes,
             OutlierDetector outlierDetector,
             HintSender hints,
             GatewayMeters meters,
             InstantSource clock,
             LongSupplier nanoClock) {
         this.table = table;
+        this.nodes = nodes;
         this.outlierDetector = outlierDetector;
         this.hints = hints;
         this.meters = meters;
@@ -55,23 +68,101 @@ public final class AttemptRecorder {
     void recordSuccess(ForwardedRequest request, Attempt attempt) {
         long now = nanoClock.getAsLong();
         long waited = now - request.nodeWaitStart(attempt);
-        attempt.nodeStats().markResponded(now);
         boolean error = attempt.isServerError();
+        recordResponded(request, attempt, now, !error);
+        attempt.nodeStats().setLastAttemptFailed(false);
         attempt.count(waited, error);
         if (error) {
             recordNotRetried(request);
             recordServerError(request, attempt, waited, now);
             return;
         }
-        // This node served the request, so the failures of earlier attempts were specific to their nodes.
-        request.takeDeferredFailures()
-                .forEach(earlier -> recordForEjection(request, earlier.attempt(), FailureKind.FAILED, earlier.kind()));
-        attempt.nodeStats().recordLatency(waited, now);
-        request.forwardingState().hedgeDelayEstimator().recordLatency(waited);
+        if (!request.isLongPoll()) {
+            attempt.nodeStats().recordLatency(waited, now);
+            request.forwardingState().hedgeDelayEstimator().recordLatency(waited);
+        }
         if (attempt.isRpc()) {
             attempt.deferOutcome();
         } else {
             recordServed(request, attempt, waited);
+        }
+        // This node served the request, so the failures of earlier attempts were specific to their nodes.
+        request.takeDeferredFailures()
+                .forEach(earlier ->
+                        recordForEjection(earlier.attempt().nodeStats(), FailureKind.FAILED, earlier.kind()));
+    }
+
+    private void recordResponded(ForwardedRequest request, Attempt attempt, long now, boolean served) {
+        attempt.nodeStats().markResponded(now);
+        request.stallDetector().recordResponse(attempt.target().id(), request.nodeWaitStart(attempt), now, served);
+        if (attempt.wasKnownUnreachable()) {
+            recordConnected(request.cluster().id(), attempt.target().id());
+        }
+    }
+
+    /** Records that a node has accepted a connection. */
+    void recordConnected(ClusterId cluster, NodeId node) {
+        var _ = outlierDetector.recordConnection(cluster, node, true);
+    }
+
+    /**
+     * Records that a request or a probe could not connect to a node.
+     *
+     * @param startedAt the monotonic time at which it began to connect
+     */
+    void recordConnectFailure(NodeStats node, AttemptFailure failure, long startedAt) {
+        hints.reportFailure(node.node(), failure.tag());
+        if (failure == AttemptFailure.NOT_CONNECTED && node.hasRespondedSince(startedAt)) {
+            // Its accept queue is full. Without the cap on ejections, the overload would move on to the next node.
+            recordForEjection(node, FailureKind.FAILED, failure.tag());
+            return;
+        }
+        node.recordFailure(new ObservedFailure(clock.instant(), failure.tag()));
+        // A node that refuses connections may still be finishing its requests.
+        if (failure == AttemptFailure.NOT_CONNECTED) {
+            node.markLost(nanoClock.getAsLong());
+        }
+        if (table.get().cluster(node.cluster()) != null
+                && outlierDetector.recordConnection(node.cluster(), node.node(), false)) {
+            meters.recordEjection(node.cluster(), node.node());
+        }
+    }
+
+    /** Tells the observers that a node has not responded to a probe. */
+    void recordFailedProbe(NodeId node) {
+        hints.reportFailure(node, AttemptFailure.TIMED_OUT.tag());
+    }
+
+    /** Ejects the nodes that have stalled, and lets their waiting requests move. Is cheap unless a check is due. */
+    void checkStalls(ForwardedRequest request, long now) {
+        StallDetector detector = request.stallDetector();
+        RoutedCluster cluster = detector.tryBeginCheck(now)
+                ? table.get().cluster(request.cluster().id())
+                : null;
+        if (cluster == null) {
+            return;
+        }
+        StallDetector.Findings findings = detector.check(
+                now,
+                request.forwardingState().hedgeDelayEstimator().meanNanos(),
+                node -> cluster.serving(node) != null || cluster.isSpare(node),
+                outlierDetector.ejectedNodes(cluster.id()));
+        for (int i = 0; i < findings.failedRequests(); i++) {
+            meters.outcomes().recordBad(cluster.id(), findings.waited(), request.isRelayed());
+        }
+        if (cluster.settings().ejection().consecutiveFailures() == 0) {
+            return;
+        }
+        for (NodeId node : findings.stalled()) {
+            NodeStats stats = nodes.of(node, cluster.id());
+            meters.recordAttemptFailure(cluster.id(), node, STALLED);
+            stats.setLastAttemptFailed(true);
+            recordForEjection(stats, FailureKind.STALLED, STALLED);
+            stats.markLost(now);
+            hints.reportFailure(node, STALLED);
+        }
+        if (findings.allSilent()) {
+            outlierDetector.endEjections(cluster.id());
         }
     }
 
@@ -97,7 +188,7 @@ public final class AttemptRecorder {
     private void recordServed(ForwardedRequest request, Attempt attempt, long waited) {
         if (isSlow(request, waited)) {
             meters.recordAttemptFailure(request.cluster().id(), attempt.target().id(), SLOW);
-            recordForEjection(request, attempt, FailureKind.SLOW, SLOW);
+            recordForEjection(attempt.nodeStats(), FailureKind.SLOW, SLOW);
         } else {
             outlierDetector.recordSuccess(
                     request.cluster().id(), attempt.target().id());
@@ -110,12 +201,14 @@ public final class AttemptRecorder {
             attempt.nodeStats().recordLatency(waited, now);
         }
         meters.recordAttemptFailure(request.cluster().id(), attempt.target().id(), ERROR);
-        recordForEjection(request, attempt, FailureKind.ERROR, statusKind(attempt));
+        recordForEjection(attempt.nodeStats(), FailureKind.ERROR, statusKind(attempt));
     }
 
     private static boolean isSlow(ForwardedRequest request, long waited) {
         Optional<Duration> slowAfter = request.settings().ejection().slowAfter();
-        return slowAfter.isPresent() && waited > slowAfter.get().toNanos();
+        return slowAfter.isPresent()
+                && !request.isLongPoll()
+                && waited > slowAfter.get().toNanos();
     }
 
     private static String statusKind(Attempt attempt) {
@@ -125,10 +218,10 @@ public final class AttemptRecorder {
                 : AttemptFailure.FAILURE_STATUS.tag() + "-" + attempt.status().value();
     }
 
-    private void recordForEjection(ForwardedRequest request, Attempt attempt, FailureKind failureKind, String kind) {
-        attempt.nodeStats().recordFailure(new ObservedFailure(clock.instant(), kind));
-        NodeId node = attempt.target().id();
-        RoutedCluster current = table.get().cluster(request.cluster().id());
+    private void recordForEjection(NodeStats stats, FailureKind failureKind, String kind) {
+        stats.recordFailure(new ObservedFailure(clock.instant(), kind));
+        NodeId node = stats.node();
+        RoutedCluster current = table.get().cluster(stats.cluster());
         if (current != null && outlierDetector.recordFailure(current, node, failureKind)) {
             meters.recordEjection(current.id(), node);
         }
@@ -167,8 +260,13 @@ public final class AttemptRecorder {
         NodeStats stats = attempt.nodeStats();
         meters.recordAttemptFailure(request.cluster().id(), attempt.target().id(), failure.tag());
         long now = nanoClock.getAsLong();
-        if (failure == AttemptFailure.FAILURE_STATUS || failure == AttemptFailure.OVERSIZED_HEAD) {
-            stats.markResponded(now);
+        if (failure == AttemptFailure.FAILURE_STATUS
+                || failure == AttemptFailure.OVERSIZED_HEAD
+                || failure == AttemptFailure.OVERLOADED) {
+            recordResponded(request, attempt, now, false);
+        } else if (!failure.isSlow()) {
+            // The request is no longer waiting, so it is no evidence of a stall.
+            request.stallDetector().recordEnded(attempt.target().id());
         }
         long waited = now - request.nodeWaitStart(attempt);
         if (failure == AttemptFailure.HEDGED) {
@@ -182,20 +280,24 @@ public final class AttemptRecorder {
         }
         if (responsive) {
             stats.recordLatency(waited, now);
-            if (headersTimedOut || isSlow(request, waited)) {
-                recordForEjection(request, attempt, FailureKind.SLOW, SLOW);
+            if (!request.isLongPoll() && (headersTimedOut || isSlow(request, waited))) {
+                recordForEjection(attempt.nodeStats(), FailureKind.SLOW, SLOW);
             }
             return;
         }
+        stats.setLastAttemptFailed(true);
         // Otherwise a node that fails immediately would appear to be the fastest.
         stats.recordLatency(
                 Math.max(waited, request.retries().slowResponseTime().toNanos()), now);
+        if (failure.isConnectFailure()) {
+            recordConnectFailure(stats, failure, attempt.startedAt());
+            return;
+        }
         String kind = failure == AttemptFailure.FAILURE_STATUS ? statusKind(attempt) : failure.tag();
         if (failure == AttemptFailure.FAILURE_STATUS || failure == AttemptFailure.RESET) {
             request.deferFailure(new DeferredFailure(attempt, kind));
         } else {
-            FailureKind failureKind = failure == AttemptFailure.REFUSED ? FailureKind.REFUSED : FailureKind.FAILED;
-            recordForEjection(request, attempt, failureKind, kind);
+            recordForEjection(attempt.nodeStats(), FailureKind.FAILED, kind);
         }
         hints.reportFailure(attempt.target().id(), kind);
     }
@@ -206,7 +308,8 @@ public final class AttemptRecorder {
      */
     void recordNotRetried(ForwardedRequest request) {
         request.takeDeferredFailures()
-                .forEach(failure -> recordForEjection(request, failure.attempt(), FailureKind.ERROR, failure.kind()));
+                .forEach(
+                        failure -> recordForEjection(failure.attempt().nodeStats(), FailureKind.ERROR, failure.kind()));
     }
 
     /**
@@ -214,7 +317,7 @@ public final class AttemptRecorder {
      * lower bound of the response time, so only an unusually long one says anything about the node.
      */
     void recordAbandoned(ForwardedRequest request, Attempt attempt) {
-        if (request.isWaitingForClient()) {
+        if (request.isWaitingForClient() || request.isLongPoll()) {
             return;
         }
         long now = nanoClock.getAsLong();
@@ -225,6 +328,32 @@ public final class AttemptRecorder {
         // Compared with the cluster, because the node's own estimate soon equals the time that clients wait.
         if (waited > request.meanLatency().toNanos()) {
             attempt.countAbandoned(waited);
+        }
+    }
+
+    /**
+     * Counts a request whose client left before the response as bad if its node is at fault. Otherwise it may be a long
+     * poll, and counts only if the node leaves more requests unanswered.
+     *
+     * @param nanos how long the client waited
+     */
+    void recordClientLeft(ForwardedRequest request, Attempt last, long nanos) {
+        if (nanos < MIN_ABANDONED_NANOS || request.isWaitingForClient() || request.isLongPoll()) {
+            return;
+        }
+        NodeId node = last.target().id();
+        RoutedCluster cluster = table.get().cluster(request.cluster().id());
+        Target current = cluster == null ? null : cluster.serving(node);
+        boolean isDown =
+                current != null && !current.healthy() && last.nodeStats().isSilent(nanoClock.getAsLong());
+        if (isDown
+                || request.isHedged()
+                || !last.isConnected()
+                || last.nodeStats().wasLostSince(last.startedAt())) {
+            meters.outcomes().recordBad(request.cluster().id(), nanos, request.isRelayed());
+        } else {
+            request.stallDetector().recordAbandoned(node, request.nodeWaitStart(last));
+            checkStalls(request, nanoClock.getAsLong());
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.overload.AdmissionController;
 import dev.holdfast.gateway.retry.HedgeDelayEstimator;
 import dev.holdfast.gateway.retry.RetryBudget;
+import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.model.id.ClusterId;
 import java.util.Map;
@@ -30,17 +31,27 @@ public final class ClusterForwardingRegistry {
                 new ClusterLoadBalancer(cluster, context),
                 new RetryBudget(context.nanoClock()),
                 new HedgeDelayEstimator(),
-                new AdmissionController());
+                new AdmissionController(),
+                new ConcurrentHashMap<>());
     }
 
-    /** Returns whether so few of the cluster's nodes are available that requests are spread over all of them. */
+    /** Returns whether so few of the cluster's nodes are available that their health checks are ignored. */
     public boolean isInPanic(ClusterId cluster) {
         return context.table().get().cluster(cluster) != null
                 && of(cluster).balancer().isInPanic();
     }
 
-    /** Removes the state of deleted clusters. */
+    /** Removes the state of deleted clusters and routes. */
     public void onTableChanged(RoutingTable now) {
         clusters.keySet().removeIf(cluster -> now.cluster(cluster) == null);
+        clusters.forEach((id, state) -> {
+            RoutedCluster cluster = now.cluster(id);
+            state.stallDetectors()
+                    .keySet()
+                    .removeIf(labels -> cluster != null
+                            && !labels.isEmpty()
+                            && cluster.settings().routes().stream()
+                                    .noneMatch(route -> route.nodes().equals(labels)));
+        });
     }
 }

@@ -3,9 +3,11 @@ package dev.holdfast.gateway.forwarding;
 import dev.holdfast.api.feed.HttpRouting;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.accesslog.AccessLogEntry;
+import dev.holdfast.gateway.activity.RequestOutcomes;
 import dev.holdfast.gateway.balancing.AttemptedNodes;
 import dev.holdfast.gateway.balancing.NodeRequest;
 import dev.holdfast.gateway.client.ClientAddress;
+import dev.holdfast.gateway.ejection.StallDetector;
 import dev.holdfast.gateway.forwarding.AttemptRecorder.DeferredFailure;
 import dev.holdfast.gateway.http.GrpcTimeout;
 import dev.holdfast.gateway.http.RequestBody;
@@ -71,6 +73,7 @@ public final class ForwardedRequest {
     private final @Nullable Subrequest subrequest;
     private final RouteMatch match;
     private final ClusterForwardingState forwardingState;
+    private final StallDetector stallDetector;
     private final DataPlaneLimits limits;
     private final LongSupplier nanoClock;
     private final long startedAt;
@@ -112,6 +115,7 @@ public final class ForwardedRequest {
         this.limits = limits;
         this.nanoClock = nanoClock;
         this.startedAt = nanoClock.getAsLong();
+        this.stallDetector = forwardingState.stallDetector(match.route().nodes(), startedAt);
         ServerHttpRequest request = exchange.getRequest();
         HttpHeaders headers = request.getHeaders();
         this.idempotent = RetryRules.isIdempotent(request.getMethod().name());
@@ -273,7 +277,7 @@ public final class ForwardedRequest {
 
     /** Returns the request body. Only one attempt can send it. */
     Flux<DataBuffer> consumeBody() {
-        return body.consume();
+        return body.consume().doOnComplete(this::recordBodySent);
     }
 
     /** Returns the error that the client caused, or null if there is none so far. */
@@ -293,12 +297,53 @@ public final class ForwardedRequest {
 
     /** Returns the criteria for selecting the next node. */
     NodeRequest nodeRequest() {
+        return nodeRequest(null);
+    }
+
+    /** Like {@link #nodeRequest()}, but lets a first attempt that could be moved test a node that may have stalled. */
+    NodeRequest nodeRequestOrTrial() {
+        boolean canTest = stallDetector.hasTrial()
+                && safe
+                && attemptedNodes.targets().isEmpty()
+                && canHedge()
+                && !isLongPoll()
+                && privateConnections == null
+                && clientKey() == 0;
+        return nodeRequest(canTest ? stallDetector.takeTrial() : null);
+    }
+
+    private NodeRequest nodeRequest(@Nullable NodeId trial) {
         NodeId bound = privateConnections == null
                 ? null
                 : privateConnections.boundNode(cluster().id());
         String session = SessionCookie.readToken(this);
         return new NodeRequest(
-                affinityKey(), attemptedNodes, route().nodes(), session, isRetryable(), clientAddress(), bound);
+                affinityKey(), attemptedNodes, route().nodes(), session, isRetryable(), clientAddress(), bound, trial);
+    }
+
+    /** Tells apart the clients of requests that are pinned to a node. Returns 0 for other requests. */
+    private long clientKey() {
+        // The session token names only the node.
+        return SessionCookie.readToken(this) == null
+                ? affinityKey()
+                : 1L | Objects.hash(ClientAddress.of(exchange.getRequest()), cookies());
+    }
+
+    private List<String> cookies() {
+        return exchange.getRequest().getHeaders().getOrEmpty(HttpHeaders.COOKIE);
+    }
+
+    StallDetector stallDetector() {
+        return stallDetector;
+    }
+
+    boolean isLongPoll() {
+        return route().longPolling().orElse(false);
+    }
+
+    /** Returns whether a global gateway has forwarded the request, and so counts its outcome too. */
+    boolean isRelayed() {
+        return RequestOutcomes.isRelayed(exchange.getRequest().getHeaders());
     }
 
     /** Returns the client's address, or null if region selection does not depend on it. */
@@ -324,6 +369,31 @@ public final class ForwardedRequest {
         }
         attemptedNodes = attemptedNodes.with(attempt.target());
         logAttempt(attempt);
+        if (!hasBody) {
+            recordSent(attempt);
+        }
+    }
+
+    private synchronized void recordBodySent() {
+        if (!responded && currentAttempt != null) {
+            recordSent(currentAttempt);
+        }
+    }
+
+    /** Records that the node has the whole request, and so owes a response. */
+    private void recordSent(Attempt attempt) {
+        if (!isLongPoll()) {
+            long sentAt = nodeWaitStart(attempt);
+            attempt.nodeStats().markSent(sentAt);
+            stallDetector.recordSent(attempt.target().id(), clientKey(), sentAt);
+        }
+    }
+
+    /** Exempts an attempt from the limit, because its node has stalled or accepts no connection. Idempotent. */
+    synchronized void discount(Attempt attempt) {
+        if (attempt.tryMarkDiscounted()) {
+            attemptedNodes = attemptedNodes.discounted();
+        }
     }
 
     /** Counts an attempt in the access log, or its repetition on a new connection. */
@@ -371,7 +441,8 @@ public final class ForwardedRequest {
 
     /** Returns whether the retry rules, the attempt limit and the remaining nodes allow a retry. Ignores the budget. */
     boolean canRetry(AttemptFailure failure) {
-        return attemptedNodes.targets().size() < maxAttempts()
+        return maxAttempts() > 1
+                && attemptedNodes.counted() < maxAttempts()
                 && RetryRules.canRetry(failure, idempotent, body.isConsumed())
                 && !((failure.isSlow() || failure == AttemptFailure.FAILURE_STATUS) && isOnSessionNode())
                 && forwardingState.balancer().hasUntried(nodeRequest());
@@ -398,9 +469,23 @@ public final class ForwardedRequest {
         return !body.isConsumed();
     }
 
-    /** Returns whether the request may be hedged: its method is safe, and the cluster allows hedging. */
+    /** Returns whether the request may be sent to another node while it is still waiting for the first. */
     boolean canHedge() {
-        return safe && !hasBody && retries().hedge() && maxAttempts() > 1 && isAwaited();
+        return isRetryable() && retries().hedge() && isAwaited();
+    }
+
+    /** Returns whether the method is read-only. */
+    boolean isSafe() {
+        return safe;
+    }
+
+    /**
+     * Returns whether another node would probably respond sooner than one that has failed a probe. A server that handles
+     * one request at a time fails the probe whenever it is busy.
+     */
+    boolean expectsFasterNode(long waitedNanos) {
+        return forwardingState.hedgeDelayEstimator().isUnusual(waitedNanos)
+                && forwardingState.balancer().hasUntriedResponding(nodeRequest());
     }
 
     void markHedged() {

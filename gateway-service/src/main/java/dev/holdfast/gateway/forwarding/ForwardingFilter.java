@@ -89,6 +89,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
         if (!request.isMirrored()) {
             request.forwardingState().budget().recordRequest();
         }
+        recorder.checkStalls(request, request.startedAt());
         return attemptNextNode(request);
     }
 
@@ -111,7 +112,15 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
                 .doOnCancel(attempt::abandon)
                 .then(Mono.fromSupplier(() -> classifyStatus(attempt)))
                 .onErrorResume(e -> handleError(request, attempt, e))
-                .map(failure -> new AttemptResult(attempt, failure));
+                .map(failure -> toResult(request, attempt, failure));
+    }
+
+    /** While no node is known to accept connections, every attempt counts, so that the client gets its error soon. */
+    private static AttemptResult toResult(ForwardedRequest request, Attempt attempt, Optional<AttemptFailure> failure) {
+        if (failure.isPresent() && failure.get().isConnectFailure() && !attempt.wasKnownUnreachable()) {
+            request.discount(attempt);
+        }
+        return new AttemptResult(attempt, failure);
     }
 
     private Mono<AttemptResult> sendHedged(ForwardedRequest request, Attempt first) {
@@ -132,7 +141,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
     private Mono<Attempt> startAttempt(ForwardedRequest request, int picksLeft) {
         return request.forwardingState()
                 .balancer()
-                .choose(new DefaultRequest<>(request.nodeRequest()))
+                .choose(new DefaultRequest<>(request.nodeRequestOrTrial()))
                 .flatMap(response -> response.getServer() instanceof SelectedNode node
                         ? startAttempt(request, node, picksLeft)
                         : Mono.error(noNodeProblem(request)));
@@ -155,6 +164,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
         }
         Attempt attempt = new Attempt(request, node, nodeStats, nanoClock.getAsLong());
         request.recordAttempt(attempt);
+        probes.checkUnreachable(request, node.unreachable(), nodes);
         return Mono.just(attempt);
     }
 
@@ -189,7 +199,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
 
     private boolean tryTakeFromBudget(ForwardedRequest request, AttemptFailure failure) {
         ClusterId cluster = request.cluster().id();
-        if (!request.forwardingState().budget().tryAcquire(request.retries())) {
+        if (!failure.isConnectFailure() && !request.forwardingState().budget().tryAcquire(request.retries())) {
             meters.recordRetryBudgetExhausted(cluster);
             return false;
         }
@@ -271,7 +281,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
     }
 
     /** Netty's connect timeout is a subclass of ConnectException, but it is not a refused connection. */
-    private static AttemptFailure classifyConnectError(Throwable error) {
+    static AttemptFailure classifyConnectError(Throwable error) {
         return error instanceof ConnectException && !(error instanceof ConnectTimeoutException)
                 ? AttemptFailure.REFUSED
                 : AttemptFailure.NOT_CONNECTED;

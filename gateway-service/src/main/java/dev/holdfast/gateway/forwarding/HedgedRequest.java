@@ -13,12 +13,13 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
 /**
- * Runs the concurrent attempts of one safe request, and selects the result.
+ * Runs the concurrent attempts of one idempotent request, and selects the result.
  *
- * <p>Another attempt starts only when the node of the newest one has failed a {@linkplain NodeProbes probe}. Earlier
- * attempts keep running. The first response below 400 wins. An error response may be caused by the duplicate itself,
- * for example a consumed one-time token, so it is held until the other attempts end, at most for the time that health
- * checks need to detect a failure. Thread-safe; callbacks are never invoked under the lock.
+ * <p>Another attempt starts only when the node of the newest one has stalled or become unreachable or, for a safe
+ * request, has failed a {@linkplain NodeProbes probe}. Earlier attempts keep running. The first response below 400 wins.
+ * An error response may be caused by the duplicate itself, for example a consumed one-time token, so it is held until the
+ * other attempts end, at most for the time that health checks need to detect a failure. Thread-safe; callbacks are never
+ * invoked under the lock.
  */
 final class HedgedRequest {
 
@@ -31,6 +32,11 @@ final class HedgedRequest {
         /** Selects another node; empty if the rules, the retry budget or the available nodes do not allow it. */
         Mono<Attempt> startHedge(ForwardedRequest request);
     }
+
+    /** The checks of a waiting request become less frequent, so that they delay its move by at most this fraction. */
+    private static final int CHECKS_PER_WAIT = 8;
+
+    private static final long MIN_CHECK_INTERVAL = Duration.ofMillis(50).toNanos();
 
     private record InFlight(Attempt attempt, Disposable.Swap subscription) {}
 
@@ -103,21 +109,39 @@ final class HedgedRequest {
         if (newest == null) {
             return;
         }
+        long now = nanoClock.getAsLong();
         long startedAt = newest.startedAt();
-        long lastResponse = newest.nodeStats().lastResponseSince(startedAt);
-        long remaining = RetryRules.unresponsiveFrom(
-                        startedAt, lastResponse, request.hedgeDelay().toNanos())
-                - nanoClock.getAsLong();
-        if (remaining > 0) {
-            checkAfter(Duration.ofNanos(remaining));
+        long interval = Math.max(MIN_CHECK_INTERVAL, (now - startedAt) / CHECKS_PER_WAIT);
+        recorder.checkStalls(request, now);
+        if (newest.nodeStats().wasLostSince(startedAt)) {
+            request.discount(newest);
+            hedgeIf(Mono.just(true), interval);
             return;
         }
-        var _ = probes.isResponsive(request, newest)
-                .filter(responsive -> !responsive
-                        && newest.equals(newestAttempt())
-                        && !newest.nodeStats().hasRespondedSince(lastResponse + 1))
-                .flatMap(unresponsive -> attempts.startHedge(request))
-                .switchIfEmpty(Mono.fromRunnable(() -> checkAfter(NodeProbes.RESULT_LIFETIME)))
+        long lastResponse = newest.nodeStats().lastResponseSince(startedAt);
+        long untilProbe = request.isSafe()
+                ? RetryRules.unresponsiveFrom(
+                                startedAt, lastResponse, request.hedgeDelay().toNanos())
+                        - now
+                : interval;
+        if (untilProbe > 0) {
+            checkAfter(Duration.ofNanos(Math.min(untilProbe, interval)));
+            return;
+        }
+        hedgeIf(
+                probes.isResponsive(request, newest)
+                        .map(responsive -> !responsive
+                                && newest.equals(newestAttempt())
+                                && !newest.nodeStats().hasRespondedSince(lastResponse + 1)
+                                && request.expectsFasterNode(nanoClock.getAsLong() - startedAt)),
+                Math.max(interval, NodeProbes.RESULT_LIFETIME.toNanos()));
+    }
+
+    private void hedgeIf(Mono<Boolean> condition, long nextCheckNanos) {
+        var _ = condition
+                .filter(Boolean::booleanValue)
+                .flatMap(_ -> attempts.startHedge(request))
+                .switchIfEmpty(Mono.fromRunnable(() -> checkAfter(Duration.ofNanos(nextCheckNanos))))
                 .subscribe(this::send, sink::error);
     }
 
@@ -178,7 +202,7 @@ final class HedgedRequest {
             }
         }
         for (InFlight loser : losers) {
-            // Only the nodes of earlier attempts have failed a probe.
+            // Only the nodes of earlier attempts have been found unresponsive.
             if (loser.attempt().startedAt() - winner.attempt().startedAt() < 0) {
                 recorder.recordFailure(request, loser.attempt(), AttemptFailure.HEDGED);
             }

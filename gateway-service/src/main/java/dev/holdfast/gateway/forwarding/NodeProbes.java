@@ -2,23 +2,30 @@ package dev.holdfast.gateway.forwarding;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.holdfast.gateway.activity.NodeStats;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.routing.Target;
+import dev.holdfast.model.id.ClusterId;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.netty.http.client.HttpClient;
 
 /**
  * Distinguishes a slow request from an unresponsive node by sending the node a second, trivial request.
  *
  * <p>The probe is {@code OPTIONS} on the path of the cluster's health check. Any response counts, whatever its status.
  * A refused or reset connection also shows that the host is running; the node may be finishing requests before it
- * stops. Concurrent callers share one probe per node. Thread-safe.
+ * stops. Probes also find out when an unreachable node accepts connections again, so that no request has to. Concurrent
+ * callers share one probe per node. Thread-safe.
  */
 public final class NodeProbes {
 
@@ -34,7 +41,11 @@ public final class NodeProbes {
     /** Limits the probe rate: a result is reused for this long. */
     static final Duration RESULT_LIFETIME = Duration.ofMillis(100);
 
+    private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
+
     private final ProtocolClients clients;
+
+    private final AttemptRecorder recorder;
 
     private final LongSupplier nanoClock;
 
@@ -44,34 +55,78 @@ public final class NodeProbes {
             .<NodeStats, Probe>build()
             .asMap();
 
-    public NodeProbes(ProtocolClients clients, LongSupplier nanoClock) {
+    public NodeProbes(ProtocolClients clients, AttemptRecorder recorder, LongSupplier nanoClock) {
         this.clients = clients;
+        this.recorder = recorder;
         this.nanoClock = nanoClock;
     }
 
     /** Emits whether the node of {@code attempt} responds. Never fails, and completes within the probe timeout. */
     Mono<Boolean> isResponsive(ForwardedRequest request, Attempt attempt) {
-        return latest.compute(
-                        attempt.nodeStats(),
-                        (node, last) -> last == null || last.isExpired() ? new Probe(send(request, attempt)) : last)
+        return probe(request, attempt.target(), attempt.nodeStats(), RESULT_LIFETIME)
                 .result
                 .asMono();
     }
 
-    private Mono<Boolean> send(ForwardedRequest request, Attempt attempt) {
-        NodeStats node = attempt.nodeStats();
-        return clients.of(request.settings())
-                // The pool may be exhausted by the requests that are waiting.
-                .unpooled()
-                .headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
+    /** Probes each of the nodes in the background, unless that was done just now. */
+    void checkUnreachable(ForwardedRequest request, List<Target> unreachable, NodeStatsRegistry nodes) {
+        for (Target target : unreachable) {
+            var _ = probe(
+                    request, target, nodes.of(target.id(), request.cluster().id()), RECONNECT_INTERVAL);
+        }
+    }
+
+    private Probe probe(ForwardedRequest request, Target target, NodeStats node, Duration maxAge) {
+        Probe known = latest.get(node);
+        if (known != null && !known.isOlderThan(maxAge)) {
+            return known;
+        }
+        // The pool may be exhausted by the requests that are waiting.
+        HttpClient client = clients.of(request.settings()).unpooled();
+        Probe created = new Probe();
+        Probe current = latest.merge(node, created, (last, _) -> last.isOlderThan(maxAge) ? created : last);
+        if (current.equals(created)) {
+            send(client, request, target, node, created);
+        }
+        return current;
+    }
+
+    /** The connection attempt outlasts the probe, because only the connect timeout shows that a node is unreachable. */
+    private void send(HttpClient client, ForwardedRequest request, Target target, NodeStats node, Probe probe) {
+        long startedAt = nanoClock.getAsLong();
+        ClusterId cluster = request.cluster().id();
+        AtomicBoolean connected = new AtomicBoolean();
+        Mono<Void> expired = request.delay(timeout(request)).doOnSuccess(_ -> {
+            if (probe.complete(false) && !node.hasRespondedSince(startedAt)) {
+                recorder.recordFailedProbe(target.id());
+            }
+        });
+        var _ = client.headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
+                .doOnRequest((_, _) -> {
+                    connected.set(true);
+                    recorder.recordConnected(cluster, target.id());
+                })
                 .options()
-                .uri(attempt.origin() + request.settings().check().path())
+                .uri((request.protocol().usesTls() ? "https://" : "http://")
+                        + target.address()
+                        + request.settings().check().path())
                 .response()
-                .doOnNext(response -> node.markResponded(nanoClock.getAsLong()))
-                .thenReturn(true)
-                .onErrorResume(
-                        e -> Mono.just(!(e instanceof ConnectTimeoutException || e instanceof NoRouteToHostException)))
-                .timeout(request.delay(timeout(request)), Mono.just(false));
+                .timeout(expired.then(Mono.defer(() -> connected.get()
+                        ? Mono.empty()
+                        : request.delay(request.retries().requestTimeout()))))
+                .subscribe(
+                        _ -> {
+                            node.markResponded(nanoClock.getAsLong());
+                            var _ = probe.complete(true);
+                        },
+                        e -> {
+                            if (!connected.get() && e instanceof IOException) {
+                                recorder.recordConnectFailure(
+                                        node, ForwardingFilter.classifyConnectError(e), startedAt);
+                            }
+                            var _ = probe.complete(
+                                    !(e instanceof ConnectTimeoutException || e instanceof NoRouteToHostException));
+                        });
     }
 
     /** Grows with the cluster's usual latency, up to the timeout of its health check. */
@@ -89,20 +144,24 @@ public final class NodeProbes {
 
         private final Sinks.One<Boolean> result = Sinks.one();
 
-        private volatile long expiresAt;
+        private volatile long completedAt;
 
         private volatile boolean completed;
 
-        Probe(Mono<Boolean> sent) {
-            var _ = sent.doOnNext(responsive -> {
-                        expiresAt = nanoClock.getAsLong() + RESULT_LIFETIME.toNanos();
-                        completed = true;
-                    })
-                    .subscribe(result::tryEmitValue, result::tryEmitError);
+        /** Returns false if the probe has a result already. */
+        boolean complete(boolean responsive) {
+            synchronized (this) {
+                if (completed) {
+                    return false;
+                }
+                completedAt = nanoClock.getAsLong();
+                completed = true;
+            }
+            return result.tryEmitValue(responsive).isSuccess();
         }
 
-        boolean isExpired() {
-            return completed && nanoClock.getAsLong() - expiresAt > 0;
+        boolean isOlderThan(Duration age) {
+            return completed && nanoClock.getAsLong() - completedAt > age.toNanos();
         }
     }
 }

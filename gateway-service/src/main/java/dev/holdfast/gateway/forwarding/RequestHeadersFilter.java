@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.forwarding;
 
+import dev.holdfast.gateway.activity.RequestOutcomes;
 import dev.holdfast.gateway.client.ClientAddress;
 import dev.holdfast.gateway.client.ForwardedFor;
 import dev.holdfast.gateway.client.TrustedAddresses;
@@ -68,6 +69,11 @@ public final class RequestHeadersFilter {
         // NodeClient adds it again if it waits for the node.
         upstream.remove(HttpHeaders.EXPECT);
         upstream.remove(ExplainHeadersFilter.REQUEST_HEADER);
+        if (forwarded.cluster().isBehindGateways()) {
+            upstream.set(RequestOutcomes.RELAYED_HEADER, "1");
+        } else {
+            upstream.remove(RequestOutcomes.RELAYED_HEADER);
+        }
         if (forwarded.protocol().isHttp2()) {
             // gRPC servers require this header, and the gateway does accept trailers.
             upstream.set(HttpHeaders.TE, "trailers");

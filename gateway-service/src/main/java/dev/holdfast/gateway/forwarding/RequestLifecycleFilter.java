@@ -103,16 +103,19 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         ClusterId cluster = request.cluster().id();
         boolean responded = last != null && request.hasResponse();
         if (!responded && signal == SignalType.CANCEL) {
-            meters.outcomes().recordAbandoned(cluster, nanos);
+            if (last != null) {
+                recorder.recordClientLeft(request, last, nanos);
+            }
         } else if (last == null
                 || !responded
                 || signal == SignalType.ON_ERROR
                 || last.rpcServerFault().isPresent()
                 || last.status().is5xxServerError()) {
             // A stream that breaks has worked until now.
-            meters.outcomes().recordBad(cluster, responded && signal == SignalType.ON_ERROR ? 0 : nanos);
+            meters.outcomes()
+                    .recordBad(cluster, responded && signal == SignalType.ON_ERROR ? 0 : nanos, request.isRelayed());
         } else {
-            meters.outcomes().recordGood(cluster);
+            meters.outcomes().recordGood(cluster, request.isRelayed());
         }
     }
 

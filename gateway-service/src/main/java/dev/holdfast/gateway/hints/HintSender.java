@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.hints;
 
+import dev.holdfast.api.gateway.NodeFailureHint;
 import dev.holdfast.model.id.NodeId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -7,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
@@ -69,7 +71,7 @@ public final class HintSender implements AutoCloseable {
                 (existing, first) -> new Pending(existing.failures() + 1, existing.lastHint()));
         // The thread that resets the count sends the hint. Other threads' failures are in this hint or the next.
         if (now - counted.lastHint() >= interval && pending.replace(node, counted, new Pending(0, now))) {
-            NodeFailureHint hint = new NodeFailureHint(counted.failures(), kind);
+            NodeFailureHint hint = new NodeFailureHint(Optional.of(counted.failures()), Optional.of(kind));
             eventLoop.onClient(LoopResources.DEFAULT_NATIVE).next().execute(() -> notifyObservers(node, hint));
         }
     }

@@ -48,6 +48,11 @@ public enum AttemptFailure {
         return neverSent;
     }
 
+    /** Returns whether the node accepted no connection, so that a retry adds no load to the cluster. */
+    public boolean isConnectFailure() {
+        return this == REFUSED || this == NOT_CONNECTED;
+    }
+
     /** Returns whether the only known problem is that the response has not arrived yet. */
     public boolean isSlow() {
         return this == TIMED_OUT || this == HEDGED;

@@ -14,6 +14,9 @@ public final class HedgeDelayEstimator {
     /** A short pause of a healthy machine, such as garbage collection, is no reason to hedge. */
     private static final Duration MIN_DELAY = Duration.ofMillis(20);
 
+    /** Until the first response, only a wait that few services would need is unusual. */
+    private static final Duration UNUSUAL_WITHOUT_SAMPLES = Duration.ofSeconds(5);
+
     private static final double MEAN_GAIN = 1.0 / 8;
     private static final double DEVIATION_GAIN = 1.0 / 4;
 
@@ -50,6 +53,19 @@ public final class HedgeDelayEstimator {
         }
         long nanos = (long) (current.mean() + DEVIATIONS * current.deviation());
         return Duration.ofNanos(Math.min(Math.max(nanos, MIN_DELAY.toNanos()), max.toNanos()));
+    }
+
+    /** Returns whether a response that takes this long would be far slower than the recent ones. */
+    public boolean isUnusual(long nanos) {
+        Estimate current = estimate;
+        return current.samples() == 0
+                ? nanos > UNUSUAL_WITHOUT_SAMPLES.toNanos()
+                : nanos > 2 * current.mean() + DEVIATIONS * current.deviation();
+    }
+
+    /** Returns the smoothed mean latency in nanoseconds, or 0 if it is unknown. */
+    public long meanNanos() {
+        return (long) estimate.mean();
     }
 
     /** Returns the smoothed mean latency: at most {@code max}, which is also the initial value. */

@@ -29,6 +29,7 @@ public final class RoutedCluster extends ClusterNodes {
     private final Priority highestPriority;
     private final SpareRouting spares;
     private final List<Target> fallbackSpares;
+    private final boolean behindGateways;
 
     RoutedCluster(FeedCluster cluster, HttpRouting settings, RegionPriorities regions) {
         super(cluster, regions);
@@ -43,6 +44,8 @@ public final class RoutedCluster extends ClusterNodes {
                         cluster.nodes().stream().filter(node -> node.id().equals(spare)))
                 .map(node -> target(node, true))
                 .toList();
+        this.behindGateways =
+                cluster.nodes().stream().anyMatch(node -> !node.cluster().equals(cluster.id()));
     }
 
     public HttpRouting settings() {
@@ -126,6 +129,6 @@ public final class RoutedCluster extends ClusterNodes {
 
     /** Returns whether the nodes of this view are regional gateways. */
     public boolean isBehindGateways() {
-        return cluster.nodes().stream().anyMatch(node -> !node.cluster().equals(id()));
+        return behindGateways;
     }
 }

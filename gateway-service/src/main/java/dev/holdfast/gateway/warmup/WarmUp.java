@@ -162,10 +162,10 @@ public final class WarmUp implements SmartLifecycle {
         OutlierDetector outlierDetector = new OutlierDetector(clock, nanoClock);
         NodeStatsRegistry nodes = new NodeStatsRegistry(table, outlierDetector, node -> 0);
         GatewayMeters meters = new GatewayMeters(new SimpleMeterRegistry());
-        AttemptRecorder recorder = new AttemptRecorder(table, outlierDetector, hints, meters, clock, nanoClock);
+        AttemptRecorder recorder = new AttemptRecorder(table, nodes, outlierDetector, hints, meters, clock, nanoClock);
         ProtocolClients clients = new ProtocolClients(pool, settings.upstream().connectTimeout(), ClientBundles.NONE);
         NodeClient client = new NodeClient(clients, new RequestHeadersFilter(settings.parseTrustedProxies()));
-        NodeProbes probes = new NodeProbes(clients, nanoClock);
+        NodeProbes probes = new NodeProbes(clients, recorder, nanoClock);
         FilteringWebHandler filters = new FilteringWebHandler(
                 List.of(
                         new RequestLifecycleFilter(recorder, meters, nanoClock),

@@ -116,8 +116,8 @@ class BalancingTest {
                         Ejection.DEFAULT),
                 size,
                 Math.min(size, healthy));
-        Candidates candidates =
-                Candidates.of(cluster, Candidates.availableTargets(cluster.serving(), EjectedNodes.NONE));
+        Candidates candidates = Candidates.of(
+                cluster, Candidates.availableTargets(cluster.serving(), EjectedNodes.NONE), EjectedNodes.NONE);
         int available = Math.min(size, healthy);
         assertThat(candidates.panic()).isEqualTo(available * 100 < threshold * size);
         List<Target> targets = candidates.tiers().stream()

@@ -98,6 +98,7 @@ class CandidatesTest {
     }
 
     private static Candidates candidates(RoutedCluster cluster) {
-        return Candidates.of(cluster, Candidates.availableTargets(cluster.serving(), EjectedNodes.NONE));
+        return Candidates.of(
+                cluster, Candidates.availableTargets(cluster.serving(), EjectedNodes.NONE), EjectedNodes.NONE);
     }
 }

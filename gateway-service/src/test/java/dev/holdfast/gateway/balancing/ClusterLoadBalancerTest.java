@@ -380,7 +380,7 @@ class ClusterLoadBalancerTest {
     }
 
     private static NodeRequest from(String client) {
-        return new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, InetAddress.ofLiteral(client), null);
+        return new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, InetAddress.ofLiteral(client), null, null);
     }
 
     @Test
@@ -501,7 +501,7 @@ class ClusterLoadBalancerTest {
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         NodeId b = new NodeId("b");
         NodeRequest sticky = newRequest(0, AttemptedNodes.NONE, Map.of(), SessionToken.of(CLUSTER, b));
-        NodeRequest bound = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, null, b);
+        NodeRequest bound = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, null, b, null);
         declare(balancing, List.of(node("b", 0), node("a", 0)), 2);
         assertThat(picks(balancer, sticky)).containsOnlyKeys("b");
 
@@ -614,6 +614,6 @@ class ClusterLoadBalancerTest {
 
     private static NodeRequest newRequest(
             long key, AttemptedNodes attempted, Map<String, String> labels, @Nullable String session) {
-        return new NodeRequest(key, attempted, labels, session, true, null, null);
+        return new NodeRequest(key, attempted, labels, session, true, null, null, null);
     }
 }

@@ -23,4 +23,14 @@ record FakeNodeLoad(IntSupplier inFlight, double nanos) implements NodeLoad {
     public double errorRate() {
         return 0;
     }
+
+    @Override
+    public boolean hasLastAttemptFailed() {
+        return false;
+    }
+
+    @Override
+    public boolean isSilent(long now) {
+        return false;
+    }
 }

@@ -145,6 +145,16 @@ class LeastRequestTest {
             }
 
             @Override
+            public boolean hasLastAttemptFailed() {
+                return false;
+            }
+
+            @Override
+            public boolean isSilent(long time) {
+                return false;
+            }
+
+            @Override
             public double errorRate() {
                 return 0;
             }

@@ -124,13 +124,13 @@ class SpareSelectionTest {
     }
 
     @Test
-    void exceedsTheEjectionCapOnlyWhenAllRegularNodesAreDown() {
+    void usesTheSpareOnlyWhenAllRegularNodesAreDown() {
         declare(List.of(node("a"), node("b"), node("c"), spare("s")));
 
-        fail(FailureKind.REFUSED, 3, "a", "b");
+        fail(FailureKind.FAILED, 5, "a", "b");
         assertThat(picks()).containsExactly("b", "c");
 
-        fail(FailureKind.REFUSED, 3, "c", "b");
+        fail(FailureKind.FAILED, 5, "c", "b");
         assertThat(picks()).containsExactly("s");
 
         now.addAndGet(Duration.ofSeconds(10).toNanos());
@@ -141,7 +141,7 @@ class SpareSelectionTest {
     void usesTheNextSpareWhenASpareIsDown() {
         declare(List.of(node("a"), spare("s"), spare("t")));
 
-        fail(FailureKind.REFUSED, 2, "a", "s");
+        List.of("a", "s").forEach(node -> detector.recordConnection(CLUSTER, new NodeId(node), false));
 
         assertThat(picks()).containsExactly("t");
     }

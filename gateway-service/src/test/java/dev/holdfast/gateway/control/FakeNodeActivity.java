@@ -3,6 +3,7 @@ package dev.holdfast.gateway.control;
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.api.gateway.RequestOutcomesView.FailingNodeView;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.model.id.ClusterId;
@@ -51,5 +52,10 @@ public final class FakeNodeActivity implements NodeActivity {
     @Override
     public Optional<ObservedFailure> lastFailure(NodeId node) {
         return Optional.empty();
+    }
+
+    @Override
+    public List<FailingNodeView> failingNodes(Instant now, Instant since) {
+        return List.of();
     }
 }

@@ -39,7 +39,7 @@ class OutlierDetectorTest {
     private static final NodeId N0 = new NodeId("n0");
     private static final NodeId N1 = new NodeId("n1");
     private static final EjectionDecider.FailureStats FIVE_CONSECUTIVE_FAILURES =
-            new EjectionDecider.FailureStats(FailureKind.FAILED, 5, 0, new FailureRateWindow.Counts(0, 0), 0, false);
+            new EjectionDecider.FailureStats(FailureKind.FAILED, 5, new FailureRateWindow.Counts(0, 0), 0, false);
 
     private final AtomicLong nanos = new AtomicLong();
     private final OutlierDetector detector =
@@ -199,14 +199,41 @@ class OutlierDetectorTest {
     }
 
     @Test
-    void ejectsNodeAfterTwoConsecutiveRefusedConnections() {
+    void excludesUnreachableNodesBeyondTheCapUntilTheyAcceptAConnection() {
+        RoutedCluster cluster = cluster(2, 2, Ejection.DEFAULT);
+        assertThat(detector.recordConnection(cluster.id(), N0, false)).isTrue();
+        assertThat(detector.recordConnection(cluster.id(), N0, false)).isFalse();
+        assertThat(detector.recordConnection(cluster.id(), N1, false)).isTrue();
+        advanceClock(Duration.ofHours(1));
+        assertThat(detector.recordConnection(cluster.id(), N1, true)).isTrue();
+
+        assertThat(detector.ejectedUntil(cluster.id(), N0)).isPresent();
+        assertThat(detector.ejectedUntil(cluster.id(), N1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAILED", "ERROR"})
+    void exceedsTheCapOnlyWhileARemainingNodeServesItsRequests(FailureKind kind) {
         RoutedCluster cluster = cluster(4, 4, Ejection.DEFAULT);
-        assertThat(recordFailures(cluster, N0, FailureKind.REFUSED, 1)).isFalse();
+        List<NodeId> failing = List.of(N1, new NodeId("n2"), new NodeId("n3"));
+        failing.forEach(node -> recordFailures(cluster, node, kind, 20));
+        assertThat(detector.ejectedNodes(cluster.id()).size()).isLessThanOrEqualTo(2);
+
         detector.recordSuccess(cluster.id(), N0);
-        assertThat(recordFailures(cluster, N0, FailureKind.REFUSED, 1)).isFalse();
-        assertThat(recordFailures(cluster, N0, FailureKind.FAILED, 1)).isFalse();
-        assertThat(recordFailures(cluster, N0, FailureKind.REFUSED, 1)).isFalse();
-        assertThat(recordFailures(cluster, N0, FailureKind.REFUSED, 1)).isTrue();
+        failing.forEach(node -> recordFailures(cluster, node, kind, 1));
+        assertThat(detector.ejectedNodes(cluster.id()).size()).isEqualTo(3);
+    }
+
+    @Test
+    void triesEjectedNodeAgainWhenTheRemainingOneFails() {
+        RoutedCluster cluster = cluster(2, 2, Ejection.DEFAULT);
+        fail(cluster, N0, 5);
+        advanceClock(Duration.ofSeconds(3));
+
+        recordFailures(cluster, N1, FailureKind.ERROR, 2);
+        assertThat(detector.ejectedNodes(cluster.id()).contains(N0)).isTrue();
+        recordFailures(cluster, N1, FailureKind.ERROR, 1);
+        assertThat(detector.ejectedNodes(cluster.id()).isHalfOpen(N0)).isTrue();
     }
 
     /** A single error may be caused by the request, so ejection requires enough errors for a failure rate. */

@@ -3,6 +3,7 @@ package dev.holdfast.health.evidence;
 import dev.holdfast.api.NodeHealthView;
 import dev.holdfast.api.NodeHealthView.ObserverEvidence;
 import dev.holdfast.api.ObserverView;
+import dev.holdfast.api.gateway.NodeFailureHint;
 import dev.holdfast.health.observer.LocalObserver;
 import dev.holdfast.health.opinion.NodeCheckState;
 import dev.holdfast.health.verdict.VerdictDecider;
@@ -26,10 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -72,15 +75,16 @@ class NodeHealthController {
 
     @Operation(operationId = "reportFailingRequests", summary = "Report failing requests", description = """
             The observer that receives the hint checks the node immediately, at most once per second. A hint alone \
-            never changes a verdict.""")
+            never changes a verdict, but one that reports no response lets failed checks count even if the \
+            observer suspects its own network.""")
     @PostMapping("/api/v1/nodes/{id}/hints")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    void hint(@PathVariable NodeId id) {
+    void hint(@PathVariable NodeId id, @RequestBody(required = false) @Nullable NodeFailureHint body) {
         // Query the store only for unknown nodes. Hints must be cheap, because most of them arrive during outages.
         if (localObserver.checkType(id).isEmpty()) {
             store.read(view -> NodeLookup.requireNode(view, id));
         }
-        localObserver.requestEarlyCheck(id);
+        localObserver.acceptHint(id, body != null && body.reportsSilence());
     }
 
     private NodeHealthView explain(StateView view, Node node) {

@@ -103,9 +103,18 @@ public final class LocalObserver implements SmartLifecycle, SignalSource {
         return currentRuntime().map(observer -> observer.checkNow(node)).orElseGet(Mono::empty);
     }
 
-    /** Checks the node soon, unless it just had an extra check. */
-    public void requestEarlyCheck(NodeId node) {
-        currentRuntime().ifPresent(observer -> observer.scheduler().requestEarlyChecks(List.of(node)));
+    /**
+     * Checks the node soon, unless it just had an extra check.
+     *
+     * @param silent whether the node has not responded to a gateway at all
+     */
+    public void acceptHint(NodeId node, boolean silent) {
+        currentRuntime().ifPresent(observer -> {
+            if (silent) {
+                observer.tracker().recordGatewayFailure(node);
+            }
+            observer.scheduler().requestEarlyChecks(List.of(node));
+        });
     }
 
     @Override
@@ -165,6 +174,13 @@ public final class LocalObserver implements SmartLifecycle, SignalSource {
 
     /** Sends the first heartbeat and returns this observer's stored state. */
     static RestoredState restoreState(ObserverSettings self, ObserverContext context) {
+        context.store()
+                .read(view -> view.observers().stream()
+                        .filter(observer -> observer.id().equals(self.id()))
+                        .map(observer -> Duration.between(observer.heartbeatAt(), view.now()))
+                        .filter(Duration::isPositive)
+                        .findFirst())
+                .ifPresent(context.prober()::recordDowntime);
         RestoredState.withdrawOutdated(self.id(), context.store());
         context.registry().heartbeat(self.id(), self.location(), self.declared());
         return context.store().read(view -> RestoredState.of(self.id(), view));

@@ -19,9 +19,8 @@ import reactor.core.scheduler.Schedulers;
  * Checks the age of a node's last heartbeat. Heartbeats are in the store, so it does not matter which replica received
  * them.
  *
- * <p>No heartbeat can be recorded while the store is unreachable. After it recovers, each node gets one TTL before a
- * missing heartbeat counts as a failure. The age is measured by this observer's clock, because the store's clock may be
- * adjusted.
+ * <p>No heartbeat can be recorded while the store or the services are down, so such an outage extends the deadline by its
+ * length. The age is measured by this observer's clock, because the store's clock may be adjusted.
  */
 final class HeartbeatProbe implements ProtocolProbe {
 
@@ -31,12 +30,18 @@ final class HeartbeatProbe implements ProtocolProbe {
     /** A slower store also delays node heartbeats, so a slower read counts as an outage. */
     private static final Duration SLOW_READ_THRESHOLD = Duration.ofSeconds(1);
 
+    /** After an outage, the path of a heartbeat may need this long to work again, beyond what this observer sees. */
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(30);
+
     private final Supplier<Map<NodeId, Heartbeat>> latest;
     private final LongSupplier nanoClock;
     private final Mono<Snapshot> cachedSnapshot;
     private volatile Optional<Long> reachableSince = Optional.empty();
     private volatile Map<NodeId, Arrival> arrivals = Map.of();
     private volatile long readAt;
+
+    /** When the outage began that no read has ended yet. */
+    private volatile Optional<Long> outageSince = Optional.empty();
 
     /** @param latest supplies the latest heartbeats from a store that accepts new ones; may block */
     HeartbeatProbe(Supplier<Map<NodeId, Heartbeat>> latest, LongSupplier nanoClock) {
@@ -47,8 +52,18 @@ final class HeartbeatProbe implements ProtocolProbe {
                 .cache(known -> CACHE_TTL, failure -> Duration.ZERO, () -> Duration.ZERO);
     }
 
-    /** A heartbeat's timestamp in the store, and its arrival time on this observer's clock in nanoseconds. */
-    record Arrival(Instant beat, long at) {}
+    /**
+     * A heartbeat. Times are nanoseconds on this observer's clock.
+     *
+     * @param beat its timestamp in the store
+     * @param extension the length of the outages since then
+     */
+    record Arrival(Instant beat, long at, long extension) {}
+
+    /** Records that this observer has just started after it was down for so long. Call it before the first check. */
+    void recordDowntime(Duration downtime) {
+        outageSince = Optional.of(nanoClock.getAsLong() - downtime.toNanos());
+    }
 
     /** The result of one query, and since when the store has been continuously reachable, in nanoseconds. */
     record Snapshot(long reachableSince, Map<NodeId, Arrival> arrivals) {
@@ -60,7 +75,12 @@ final class HeartbeatProbe implements ProtocolProbe {
             if (age.filter(since -> since.compareTo(ttl) <= 0).isPresent()) {
                 return age.map(since -> ProbeOutput.success("heartbeat %d s ago".formatted(since.toSeconds())));
             }
-            if (now - reachableSince < ttl.toNanos()) {
+            Arrival last = arrivals.get(node);
+            boolean mayStillArrive = last == null
+                    ? now - reachableSince < ttl.toNanos()
+                    : now - last.at() - last.extension() <= ttl.toNanos()
+                            || now - reachableSince < Math.min(ttl.toNanos(), RECOVERY_TIME.toNanos());
+            if (mayStillArrive) {
                 return Optional.empty();
             }
             String detail = age.map(since -> "no heartbeat for %d s".formatted(since.toSeconds()))
@@ -88,26 +108,32 @@ final class HeartbeatProbe implements ProtocolProbe {
             long now = nanoClock.getAsLong();
             long sinceLastRead = now - readAt;
             readAt = now;
-            long since = now - startedAt > SLOW_READ_THRESHOLD.toNanos() ? now : reachableSince.orElse(now);
+            boolean isSlow = now - startedAt > SLOW_READ_THRESHOLD.toNanos();
+            long outage = now - outageSince.orElse(isSlow ? startedAt : now);
+            outageSince = Optional.empty();
+            long since = isSlow ? now : reachableSince.orElse(now);
             reachableSince = Optional.of(since);
             arrivals = heartbeats.entrySet().stream()
                     .collect(Collectors.toUnmodifiableMap(
                             Map.Entry::getKey,
-                            heartbeat -> trackArrival(heartbeat.getKey(), heartbeat.getValue(), now, sinceLastRead)));
+                            heartbeat -> trackArrival(
+                                    heartbeat.getKey(), heartbeat.getValue(), now, sinceLastRead, outage)));
             return new Snapshot(since, arrivals);
         } catch (StoreUnavailableException e) {
             reachableSince = Optional.empty();
+            outageSince = outageSince.or(() -> Optional.of(startedAt));
             throw e;
         }
     }
 
-    private Arrival trackArrival(NodeId node, Heartbeat heartbeat, long now, long sinceLastRead) {
+    private Arrival trackArrival(NodeId node, Heartbeat heartbeat, long now, long sinceLastRead, long outage) {
         Arrival known = arrivals.get(node);
         if (known != null && known.beat().equals(heartbeat.at())) {
-            return known;
+            return new Arrival(known.beat(), known.at(), known.extension() + outage);
         }
         // The store's clock may have been adjusted, so the age is limited to what this observer's clock allows.
         long maxAge = known == null ? Long.MAX_VALUE : sinceLastRead;
-        return new Arrival(heartbeat.at(), now - Math.clamp(heartbeat.age().toNanos(), 0, maxAge));
+        long age = Math.clamp(heartbeat.age().toNanos(), 0, maxAge);
+        return new Arrival(heartbeat.at(), now - age, Math.min(age, outage));
     }
 }

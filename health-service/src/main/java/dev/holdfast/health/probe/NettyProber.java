@@ -42,7 +42,7 @@ public final class NettyProber implements Prober {
     private final ProtocolProbe grpc;
     private final ProtocolProbe redis;
     private final ProtocolProbe dns;
-    private final ProtocolProbe heartbeat;
+    private final HeartbeatProbe heartbeat;
     private final CertificateSignals certificates;
 
     /**
@@ -91,6 +91,11 @@ public final class NettyProber implements Prober {
     public static Scheduler firstEventLoop(LoopResources loops) {
         return Schedulers.fromExecutorService(
                 loops.onClient(SocketConnector.NATIVE).next());
+    }
+
+    @Override
+    public void recordDowntime(Duration downtime) {
+        heartbeat.recordDowntime(downtime);
     }
 
     @Override

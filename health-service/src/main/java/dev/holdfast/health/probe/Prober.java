@@ -1,6 +1,7 @@
 package dev.holdfast.health.probe;
 
 import dev.holdfast.model.health.ProbeResult;
+import java.time.Duration;
 import reactor.core.publisher.Mono;
 
 /** Runs a single health check. */
@@ -17,4 +18,7 @@ public interface Prober {
     default Mono<ProbeResult> probeOnNewConnection(CheckTarget target) {
         return probe(target);
     }
+
+    /** Notes that this observer was down for so long before it started, so that it has missed heartbeats. */
+    default void recordDowntime(Duration downtime) {}
 }

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>Only the check loop's thread modifies the state. {@link #currentOpinion}, {@link #lastProbe}, {@link #checkState}
  * and {@link #isolation} can be called on any thread. A DOWN opinion caused by possible network failures is deferred
  * until isolation is ruled out. Such failures are ignored while the observer is isolated, as are failures caused by an
- * unavailable dependency.
+ * unavailable dependency. A failure that a gateway confirms is not a fault of this observer's network.
  */
 public final class OpinionTracker implements CheckListener {
 
@@ -127,6 +127,14 @@ public final class OpinionTracker implements CheckListener {
         dependencies = statuses;
     }
 
+    /** Notes that the node has not responded to a gateway. Can be called on any thread. */
+    public void recordGatewayFailure(NodeId node) {
+        TrackedNode entry = tracked.get(node);
+        if (entry != null) {
+            entry.failsForGateway = true;
+        }
+    }
+
     public DependencyStatus dependencyStatus(ClusterId cluster) {
         return dependencies.getOrDefault(cluster, DependencyStatus.NONE);
     }
@@ -185,6 +193,9 @@ public final class OpinionTracker implements CheckListener {
             return check.interval();
         }
         entry.cluster = target.cluster();
+        if (sample.outcome().isSuccess()) {
+            entry.failsForGateway = false;
+        }
         entry.checkState = isCausedByIsolation(entry, sample)
                         || dependencyStatus(entry.cluster).shouldIgnore(sample.outcome())
                 ? entry.checkState.afterIgnoredFailure(sample)
@@ -237,7 +248,10 @@ public final class OpinionTracker implements CheckListener {
 
     private boolean isCausedByIsolation(TrackedNode entry, CheckSample sample) {
         boolean whileIsolated = isolation.isolated() || sample.startedAt().compareTo(rejoinedAt) < 0;
-        return whileIsolated && sample.outcome().isPossibleNetworkFault() && entry.checkState.hasOpinion(Opinion.UP);
+        return whileIsolated
+                && !entry.failsForGateway
+                && sample.outcome().isPossibleNetworkFault()
+                && entry.checkState.hasOpinion(Opinion.UP);
     }
 
     private TrackedNode startTracking(CheckTarget target) {
@@ -255,8 +269,9 @@ public final class OpinionTracker implements CheckListener {
         boolean damped = isDamped(entry, now);
         Optional<Opinion> pending = OpinionRule.pendingOpinion(entry.checkState, entry.check)
                 .filter(opinion -> opinion == Opinion.DOWN || !damped);
-        boolean possiblyUnreachable =
-                entry.checkState.hasOpinion(Opinion.UP) && entry.checkState.isPossiblyUnreachable();
+        boolean possiblyUnreachable = entry.checkState.hasOpinion(Opinion.UP)
+                && entry.checkState.isPossiblyUnreachable()
+                && !entry.failsForGateway;
         if (possiblyUnreachable && isolation.isolated()) {
             return;
         }
@@ -398,7 +413,7 @@ public final class OpinionTracker implements CheckListener {
         waiting.clear();
         for (TrackedNode entry : tracked.values()) {
             entry.waitingSince = Optional.empty();
-            if (entry.checkState.hasOpinion(Opinion.UP)) {
+            if (entry.checkState.hasOpinion(Opinion.UP) && !entry.failsForGateway) {
                 entry.checkState = entry.checkState.withoutNetworkFailures();
             }
         }
@@ -414,7 +429,7 @@ public final class OpinionTracker implements CheckListener {
                 new ReachabilitySummary(now, nodeReachability(now, false)), true, isolatedAt, false, settings));
         if (decision instanceof IsolationDecision.Connected connected) {
             rejoinedAt = now;
-            discardPartitionFailures(now);
+            discardPartitionFailures(now, 2 * connected.failing() > connected.total());
             changeIsolation(false, connected.failing(), connected.total());
             log.info(
                     "{} of {} UP nodes are failing; this observer resumed voting",
@@ -426,12 +441,21 @@ public final class OpinionTracker implements CheckListener {
         sawSuccess = false;
     }
 
-    /** A node that failed throughout and still fails has failed on its own, which does not indicate a new partition. */
-    private void discardPartitionFailures(Duration now) {
+    /**
+     * A node that failed throughout and still fails has failed on its own, which does not indicate a new partition.
+     *
+     * @param givesUp whether such nodes are taken for lost, and must not be voted UP once more; otherwise the partition
+     *     has just ended, and they may be about to pass their checks
+     */
+    private void discardPartitionFailures(Duration now, boolean givesUp) {
         tracked.forEach((node, entry) -> {
-            if (entry.checkState.hasOpinion(Opinion.UP)
-                    && !entry.toReachability(node, settings.window()).isFailingPersistently(now)) {
-                entry.checkState = entry.checkState.rejoinedAt(now);
+            if (!entry.checkState.hasOpinion(Opinion.UP)) {
+                return;
+            }
+            if (!entry.toReachability(node, settings.window()).isFailingPersistently(now)) {
+                entry.checkState = entry.failsForGateway ? entry.checkState : entry.checkState.rejoinedAt(now);
+            } else if (givesUp && dependencyStatus(entry.cluster).unavailable().isEmpty()) {
+                changeOpinion(node, entry, Opinion.DOWN, now);
             }
         });
     }
@@ -481,6 +505,10 @@ public final class OpinionTracker implements CheckListener {
         ClusterId cluster;
         HealthCheck check;
         int contraryChecks;
+
+        /** Whether a gateway has reported no response since the last successful check. Also set on other threads. */
+        volatile boolean failsForGateway;
+
         volatile Optional<Instant> dampedUntil = Optional.empty();
         Optional<Duration> checkedAt = Optional.empty();
         Optional<Duration> unreachableAt = Optional.empty();

@@ -119,6 +119,19 @@ class AlertDeliveryTest {
     }
 
     @Test
+    void remindsOfAFiringAlertUnlessItIsSilenced() {
+        startDelivery(ReceiverType.WEBHOOK, Severity.WARNING);
+        world.setHealth(shop.subList(0, 2), HealthStatus.UNHEALTHY);
+        world.run(60);
+        world.silence(Map.of(Signal.NODE, "shop-1"), Duration.ofDays(1));
+        world.run(3 * 3600);
+        assertThat(received()).containsExactly("FIRING shop-0", "FIRING shop-1");
+
+        world.run(3600);
+        assertThat(received()).containsExactly("FIRING shop-0", "FIRING shop-1", "FIRING shop-0");
+    }
+
+    @Test
     void omitsAlertsBelowMinimumSeverity() {
         startDelivery(ReceiverType.WEBHOOK, Severity.CRITICAL);
         incident(0, 1);
@@ -181,11 +194,11 @@ class AlertDeliveryTest {
     @Test
     void invalidSettingsNameTheSettingButNotItsValue() {
         AlertSettings.Receiver weak = new AlertSettings.Receiver(
-                ReceiverType.WEBHOOK, receiver.url(), Optional.of("hunter2"), Severity.WARNING);
+                ReceiverType.WEBHOOK, receiver.url(), Optional.of("hunter2"), Severity.WARNING, Duration.ZERO);
         assertThatThrownBy(() -> new AlertSettings("prod", receiver.url(), Map.of("ops", weak)))
                 .hasMessage("holdfast.alerts.receivers.ops.secret must have at least 8 characters");
         AlertSettings.Receiver relative = new AlertSettings.Receiver(
-                ReceiverType.SLACK, URI.create("hooks/secret"), Optional.empty(), Severity.WARNING);
+                ReceiverType.SLACK, URI.create("hooks/secret"), Optional.empty(), Severity.WARNING, Duration.ZERO);
         assertThatThrownBy(() -> new AlertSettings("prod", receiver.url(), Map.of("ops", relative)))
                 .hasMessage("holdfast.alerts.receivers.ops.url must be an http or https URL with a host");
     }
@@ -199,7 +212,10 @@ class AlertDeliveryTest {
         AlertSettings settings = new AlertSettings(
                 "prod",
                 URI.create("https://holdfast.example"),
-                Map.of("ops", new AlertSettings.Receiver(type, receiver.url(), Optional.of(SECRET), minSeverity)));
+                Map.of(
+                        "ops",
+                        new AlertSettings.Receiver(
+                                type, receiver.url(), Optional.of(SECRET), minSeverity, Duration.ofHours(4))));
         return new Receivers(
                 settings, new WebhookSender(http, JSON, Duration.ofSeconds(20)), () -> world.now, world.meters);
     }

@@ -14,6 +14,7 @@ import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -71,6 +72,32 @@ class AlertEvaluationTest {
         world.run(15);
         assertThat(world.firing()).isEmpty();
         assertThat(world.resolved()).hasSize(1);
+    }
+
+    @Test
+    void saysThatMaintenanceAndNotARecoveryHasEndedAnAlert() {
+        fail(shop.subList(0, 1), 60);
+        world.change(change ->
+                change.put(change.node(shop.getFirst().id()).orElseThrow().withAdminState(AdminState.MAINTENANCE)));
+        world.run(30);
+
+        assertThat(world.store.<List<JournalEvent>>read(
+                        view -> view.eventsAfter(Revision.NONE, 1000).orElseThrow()))
+                .extracting(event -> event.entry().message())
+                .anyMatch(message -> message.endsWith(
+                        "because node shop-0 was taken out of service (MAINTENANCE); it is still unhealthy."));
+    }
+
+    /** A failover-service that has just started does not know yet whether the gateway is lost. */
+    @Test
+    void keepsTheAlertOfALostGatewayWhileItsReporterRestarts() {
+        world.report(Signal.of(
+                AlertType.CONTROL_PLANE_DEGRADED, Map.of(Signal.COMPONENT, "gateway-a-9000"), Optional.of("Lost.")));
+        world.run(100);
+        world.report();
+        world.run(120);
+
+        assertThat(world.firingRules()).containsExactly(AlertType.CONTROL_PLANE_DEGRADED);
     }
 
     @Test

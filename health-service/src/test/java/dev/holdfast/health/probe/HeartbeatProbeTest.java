@@ -63,7 +63,7 @@ class HeartbeatProbeTest {
     }
 
     @Test
-    void missingHeartbeatIsInconclusiveUntilStoreIsReachableForTtl() {
+    void missingHeartbeatIsInconclusiveJustAfterTheStoreBecomesReachable() {
         assertThat(evaluate(snapshot(29, Map.of(NODE, Duration.ofHours(1))), 29))
                 .isEmpty();
         assertThat(evaluate(snapshot(29, Map.of()), 29)).isEmpty();
@@ -71,6 +71,37 @@ class HeartbeatProbeTest {
                 .contains(new ProbeOutput(ProbeOutcome.OVERDUE, "no heartbeat yet; expected every 30 s"));
         assertThat(evaluate(snapshot(1, Map.of(NODE, Duration.ZERO)), 1))
                 .contains(ProbeOutput.success("heartbeat 0 s ago"));
+    }
+
+    /** The deadline is 12 minutes after the heartbeat, which is 10 minutes old when the observer starts. */
+    @Test
+    void restartExtendsTheDeadlineOnlyByTheDowntime() {
+        Duration ttl = Duration.ofMinutes(12);
+        reply = () -> Map.of(NODE, new Heartbeat(SENT, Duration.ofMinutes(10)));
+        probe.recordDowntime(Duration.ofMinutes(1));
+        Snapshot snapshot = probe.read();
+
+        assertThat(snapshot.evaluate(NODE, ttl, nanos(179))).isEmpty();
+        assertThat(snapshot.evaluate(NODE, ttl, nanos(181)))
+                .map(ProbeOutput::outcome)
+                .contains(ProbeOutcome.OVERDUE);
+    }
+
+    @Test
+    void slowReadsDoNotHideADeadJob() {
+        Duration ttl = Duration.ofMinutes(12);
+        reply = () -> {
+            nanos.addAndGet(nanos(2));
+            return Map.of(NODE, new Heartbeat(SENT, Duration.ofNanos(nanos.get())));
+        };
+        for (int minute = 0; minute < 13; minute++) {
+            nanos.set(nanos(60 * minute));
+            var _ = probe.read();
+        }
+
+        assertThat(probe.read().evaluate(NODE, ttl, nanos(13 * 60)))
+                .map(ProbeOutput::outcome)
+                .contains(ProbeOutcome.OVERDUE);
     }
 
     private Optional<ProbeOutput> evaluateAt(int second) {
@@ -86,7 +117,7 @@ class HeartbeatProbeTest {
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey,
                                 age -> new Arrival(
-                                        SENT, nanos(second) - age.getValue().toNanos()))));
+                                        SENT, nanos(second) - age.getValue().toNanos(), 0))));
     }
 
     private static Optional<ProbeOutput> evaluate(Snapshot snapshot, int second) {

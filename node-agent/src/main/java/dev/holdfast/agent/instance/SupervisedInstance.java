@@ -239,7 +239,7 @@ final class SupervisedInstance {
             if (e.getCause() instanceof BindException) {
                 port.orElseThrow().recordBindFailure(context.nanoClock().getAsLong());
             }
-            backOff(State.RESTARTING, "cannot start the process: " + e.getMessage());
+            backOff(State.RESTARTING, InstanceReport.LAUNCH_FAILURE + e.getMessage());
         }
     }
 

@@ -1,14 +1,12 @@
 package dev.holdfast.region.deployment;
 
-import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.access.ClusterOwnership;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
-import dev.holdfast.platform.discovery.ServiceDirectory;
-import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
-import dev.holdfast.platform.discovery.ServiceId;
+import dev.holdfast.platform.client.TrafficClient;
+import dev.holdfast.platform.discovery.TrafficClientConfiguration;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -18,7 +16,7 @@ import dev.holdfast.region.deployment.host.HostAgentClients;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.kubernetes.KubernetesSettings;
 import dev.holdfast.region.deployment.model.DeploymentId;
-import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.RegionTraffic;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -34,7 +32,7 @@ import org.springframework.web.client.RestClient;
 
 /** Configures deployment execution. */
 @Configuration(proxyBeanMethods = false)
-@Import(ServiceDiscoveryConfiguration.class)
+@Import(TrafficClientConfiguration.class)
 @EnableConfigurationProperties({DeploymentSettings.class, KubernetesSettings.class})
 class DeploymentConfiguration {
 
@@ -43,7 +41,6 @@ class DeploymentConfiguration {
 
     private static final int SUFFIX_BASE = 36;
 
-    /** Runs each call on a virtual thread; the number of hosts and gateways bounds the concurrency. */
     @Bean
     ClusterOwnership deploymentOwnership() {
         return new ClusterOwnership(
@@ -52,6 +49,7 @@ class DeploymentConfiguration {
                         Optional.of(new ClusterId(new DeploymentId(id).value().replaceFirst("-\\d+$", ""))));
     }
 
+    /** Runs each call on a virtual thread; the number of hosts bounds the concurrency. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService deploymentCalls() {
         return Executors.newThreadPerTaskExecutor(
@@ -79,34 +77,19 @@ class DeploymentConfiguration {
     }
 
     @Bean
-    NodeTrafficPoller nodeTrafficPoller(
-            RestClient.Builder builder,
-            DeploymentSettings settings,
-            ServiceDirectory services,
-            Credentials credentials,
-            ExecutorService deploymentCalls) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
-        return new NodeTrafficPoller(
-                clients.clientsByAddress(
-                        GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.responseTimeout()),
-                services.isConfigured(ServiceId.GATEWAYS),
-                deploymentCalls);
-    }
-
-    @Bean
     WorkloadReconciler workloadReconciler(
             ReconcilerRuntime runtime,
             HostDeployer hosts,
             KubernetesDeployer kubernetes,
-            NodeTrafficPoller gateways,
-            RegionTrafficPoller traffic,
+            TrafficClient gateways,
+            RegionTraffic traffic,
             DeploymentSettings settings) {
         SecureRandom random = new SecureRandom();
         return new WorkloadReconciler(
                 runtime,
                 hosts,
                 kubernetes,
-                gateways,
+                new NodeTraffic(gateways),
                 traffic::trafficRates,
                 () -> randomSuffix(random),
                 settings.interval());

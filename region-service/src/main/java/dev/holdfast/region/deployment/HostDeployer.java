@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,12 @@ import org.springframework.web.client.RestClientException;
 final class HostDeployer {
 
     private static final Logger log = LoggerFactory.getLogger(HostDeployer.class);
+
+    /** Allows for several attempts, because a download can fail once. */
+    private static final Duration START_FAILURE_LIMIT = Duration.ofSeconds(15);
+
+    /** A host that could not start an instance is avoided for this long, also by a rollback. */
+    private static final Duration AVOIDANCE_PERIOD = Duration.ofMinutes(10);
 
     private final Function<Endpoint, HostApi> agents;
     private final Executor executor;
@@ -70,11 +77,20 @@ final class HostDeployer {
 
         private volatile Set<Integer> occupiedPorts = Set.of();
         private volatile Map<NodeId, CpuSample> cpu = Map.of();
+
+        /** Since when each instance has failed to be fetched or started, which is no exit of its process. */
+        private volatile Map<NodeId, Long> startFailures = Map.of();
+
+        /** When each instance was last seen to have failed for too long. */
+        private volatile Map<NodeId, Long> unstartable = Map.of();
+
+        private volatile long avoidedUntil;
         private volatile boolean inFlight;
         private volatile String error = "";
 
         HostState(long now) {
             lastResponseNanos = now;
+            avoidedUntil = now;
         }
     }
 
@@ -141,16 +157,22 @@ final class HostDeployer {
         host.reports = Map.copyOf(reports);
         host.cpu = cpuUsage(reports.values(), host.cpu);
         Set<NodeId> stopped = new HashSet<>();
+        Set<NodeId> failing = new HashSet<>();
         desired.run().forEach((id, command) -> {
             InstanceReport report = reports.get(id);
             if (report == null) {
-                trySend(desired.host(), id, () -> agent.run(id, command));
+                if (trySend(desired.host(), id, () -> agent.run(id, command)) == null) {
+                    failing.add(id);
+                }
             } else if (report.state() == InstanceReport.State.TERMINATED) {
                 stopped.add(id);
+            } else if (report.hasFailedToStart()) {
+                failing.add(id);
             } else if (Objects.equals(restarts.get(id), report.restarts())) {
                 trySend(desired.host(), id, () -> agent.restart(id, report.restarts()));
             }
         });
+        recordStartFailures(desired.host(), host, failing);
         for (NodeId id : desired.stop()) {
             // Also stop instances that the host does not know, so that a delayed start command has no effect.
             InstanceReport report = reports.get(id);
@@ -162,6 +184,60 @@ final class HostDeployer {
             }
         }
         return Set.copyOf(stopped);
+    }
+
+    private void recordStartFailures(Host declared, HostState host, Set<NodeId> failing) {
+        long now = nanoClock.getAsLong();
+        Map<NodeId, Long> before = host.startFailures;
+        host.startFailures =
+                failing.stream().collect(Collectors.toUnmodifiableMap(id -> id, id -> before.getOrDefault(id, now)));
+        Map<NodeId, Long> unstartable = new HashMap<>(host.unstartable);
+        unstartable.values().removeIf(seenAt -> now - seenAt >= AVOIDANCE_PERIOD.toNanos());
+        unstartable.keySet().removeAll(runningInstances(host).toList());
+        failing.stream()
+                .filter(id -> now - before.getOrDefault(id, now) >= START_FAILURE_LIMIT.toNanos())
+                .forEach(id -> unstartable.put(id, now));
+        host.unstartable = Map.copyOf(unstartable);
+        unstartable.forEach((id, seenAt) -> {
+            long until = seenAt + AVOIDANCE_PERIOD.toNanos();
+            if (until - host.avoidedUntil > 0 && runsReleaseElsewhere(id, host)) {
+                if (now - host.avoidedUntil >= 0) {
+                    log.warn("host {} cannot start {}; new instances avoid it", declared.id(), id);
+                }
+                host.avoidedUntil = until;
+            }
+        });
+    }
+
+    /** The IDs of a release's instances differ only after the last hyphen. */
+    private boolean runsReleaseElsewhere(NodeId instance, HostState host) {
+        String release = instance.value().substring(0, instance.value().lastIndexOf('-') + 1);
+        return hosts.values().stream()
+                .filter(other -> !other.equals(host))
+                .flatMap(HostDeployer::runningInstances)
+                .anyMatch(other -> other.value().startsWith(release));
+    }
+
+    private static Stream<NodeId> runningInstances(HostState host) {
+        return host.reports.values().stream()
+                .filter(report -> report.state() == InstanceReport.State.RUNNING)
+                .map(InstanceReport::id);
+    }
+
+    /** Returns the host of each instance that could recently not be started, also if it has been removed since. */
+    Map<NodeId, HostId> unstartableInstances() {
+        Map<NodeId, HostId> found = new HashMap<>();
+        hosts.forEach((id, host) -> host.unstartable.keySet().forEach(instance -> found.put(instance, id)));
+        return found;
+    }
+
+    /** Returns the hosts that have recently been unable to start a release that another host runs. */
+    Set<HostId> failingHosts() {
+        long now = nanoClock.getAsLong();
+        return hosts.entrySet().stream()
+                .filter(host -> now - host.getValue().avoidedUntil < 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     private Map<NodeId, CpuSample> cpuUsage(Collection<InstanceReport> reports, Map<NodeId, CpuSample> before) {

@@ -151,8 +151,8 @@ public final class ReleaseMetrics {
                     .map(quantile -> LatencyHistogram.bucketOf(quantile.toNanos()))
                     .map(occupied -> LatencyHistogram.of(bucket -> bucket == occupied ? half : 0))
                     .reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus);
-            previous.total = new ReleaseStats(stored.requests(), stored.errors(), latency, latency);
-
+            previous.total = new ReleaseStats(
+                    stored.requests(), stored.errors(), stored.clientErrors().orElse(0L), latency, latency);
             previous.restarts = stored.restarts();
         }
 
@@ -210,6 +210,7 @@ public final class ReleaseMetrics {
             return new ReleaseStats(
                     counters.responses(),
                     counters.errors(),
+                    counters.clientErrors(),
                     counters.latency(),
                     warm ? counters.latency() : LatencyHistogram.EMPTY);
         }

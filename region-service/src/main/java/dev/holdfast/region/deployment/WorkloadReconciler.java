@@ -58,7 +58,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
     private final ClusterStateStore store;
     private final HostDeployer hosts;
     private final KubernetesDeployer kubernetes;
-    private final NodeTrafficPoller gateways;
+    private final NodeTraffic gateways;
     private final Supplier<TrafficRates> traffic;
     private final Supplier<String> suffixes;
     private final Duration interval;
@@ -98,7 +98,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
             ReconcilerRuntime runtime,
             HostDeployer hosts,
             KubernetesDeployer kubernetes,
-            NodeTrafficPoller gateways,
+            NodeTraffic gateways,
             Supplier<TrafficRates> traffic,
             Supplier<String> suffixes,
             Duration interval) {
@@ -315,7 +315,8 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
         pods.forEach(pod -> pod.runningSince()
                 .ifPresent(since -> running.put(pod.node(), new RunningProcess(pod.restarts(), since))));
         pods.forEach(pod -> pod.failure().ifPresent(failure -> failures.put(pod.node(), failure)));
-        return new ObservedProcesses(running, failures, ports, hosts.occupiedPorts());
+        return new ObservedProcesses(
+                running, failures, ports, hosts.occupiedPorts(), hosts.unstartableInstances(), hosts.failingHosts());
     }
 
     /** Decides again within the transaction, because the state can have changed since it was read. */

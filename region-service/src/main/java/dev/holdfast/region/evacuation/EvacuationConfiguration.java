@@ -1,18 +1,18 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.replication.PrimariesApi;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.discovery.ServiceDirectory;
-import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.platform.discovery.ServiceId;
+import dev.holdfast.platform.discovery.TrafficClientConfiguration;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.RegionTraffic;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
@@ -25,13 +25,11 @@ import org.springframework.web.client.RestClient;
 
 /** Configures region monitoring and evacuation. */
 @Configuration(proxyBeanMethods = false)
-@Import(ServiceDiscoveryConfiguration.class)
+@Import(TrafficClientConfiguration.class)
 @EnableConfigurationProperties(EvacuationSettings.class)
 class EvacuationConfiguration {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
-
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** failover-service waits up to 15 s for slow agents before it rejects a switchover. */
     private static final Duration SWITCHOVER_TIMEOUT = Duration.ofSeconds(20);
@@ -44,26 +42,13 @@ class EvacuationConfiguration {
     }
 
     @Bean
-    RegionTrafficPoller regionTrafficPoller(
-            RestClient.Builder builder,
-            ServiceDirectory services,
-            Credentials credentials,
-            ExecutorService regionCalls) {
-        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
-        return new RegionTrafficPoller(
-                clients.clientsByAddress(
-                        RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT),
-                services.isConfigured(ServiceId.GATEWAYS),
-                regionCalls,
-                System::nanoTime);
+    RegionTraffic regionTraffic(TrafficClient client) {
+        return new RegionTraffic(client, System::nanoTime);
     }
 
     @Bean
     RegionMonitor regionMonitor(
-            ClusterStateStore store,
-            ClusterStateReplica replica,
-            RegionTrafficPoller traffic,
-            EvacuationSettings settings) {
+            ClusterStateStore store, ClusterStateReplica replica, RegionTraffic traffic, EvacuationSettings settings) {
         return new RegionMonitor(store, replica::state, traffic, settings.toThresholds());
     }
 

@@ -16,7 +16,7 @@ import dev.holdfast.region.evacuation.decision.RegionHealth;
 import dev.holdfast.region.evacuation.decision.RegionResponseRates;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.load.RegionLoads;
-import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.RegionTraffic;
 import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.store.RegionResources;
@@ -37,14 +37,14 @@ final class RegionMonitor {
 
     private final ClusterStateStore store;
     private final Supplier<ClusterState> state;
-    private final RegionTrafficPoller traffic;
+    private final RegionTraffic traffic;
     private final RegionHealth.Thresholds thresholds;
 
     /** @param state supplies the replicated cluster state, which can be slightly stale */
     RegionMonitor(
             ClusterStateStore store,
             Supplier<ClusterState> state,
-            RegionTrafficPoller traffic,
+            RegionTraffic traffic,
             RegionHealth.Thresholds thresholds) {
         this.store = store;
         this.state = state;

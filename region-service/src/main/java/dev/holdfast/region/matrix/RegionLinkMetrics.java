@@ -4,7 +4,7 @@ import dev.holdfast.api.RegionMatrixView.Link;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.RegionTraffic;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -19,9 +19,9 @@ final class RegionLinkMetrics {
 
     private final MultiGauge latency;
     private final MultiGauge loss;
-    private final RegionTrafficPoller traffic;
+    private final RegionTraffic traffic;
 
-    RegionLinkMetrics(MeterRegistry meters, RegionTrafficPoller traffic) {
+    RegionLinkMetrics(MeterRegistry meters, RegionTraffic traffic) {
         this.traffic = traffic;
         this.latency = MultiGauge.builder("holdfast.region.latency")
                 .description("Connection latency from the gateways of one region to the nodes of another; the same"

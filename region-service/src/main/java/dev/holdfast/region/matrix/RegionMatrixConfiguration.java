@@ -7,7 +7,7 @@ import dev.holdfast.platform.discovery.ServiceDirectory;
 import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.RegionTraffic;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
@@ -26,7 +26,7 @@ class RegionMatrixConfiguration {
     RegionMatrixService regionMatrix(
             ClusterStateStore store,
             ClusterStateReplica replica,
-            RegionTrafficPoller traffic,
+            RegionTraffic traffic,
             RestClient.Builder builder,
             ServiceDirectory services,
             Credentials credentials,

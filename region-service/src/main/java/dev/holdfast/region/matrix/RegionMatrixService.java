@@ -15,7 +15,7 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.ServiceReplicas;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.RegionTraffic;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +33,14 @@ final class RegionMatrixService {
 
     private final ClusterStateStore store;
     private final Supplier<ClusterState> state;
-    private final RegionTrafficPoller traffic;
+    private final RegionTraffic traffic;
     private final ServiceReplicas<ReplicationApi> failover;
 
     /** @param state supplies the replicated cluster state, which can be slightly stale */
     RegionMatrixService(
             ClusterStateStore store,
             Supplier<ClusterState> state,
-            RegionTrafficPoller traffic,
+            RegionTraffic traffic,
             ServiceReplicas<ReplicationApi> failover) {
         this.store = store;
         this.state = state;

@@ -6,6 +6,8 @@ import static dev.holdfast.api.Condition.Status.UNKNOWN;
 
 import dev.holdfast.api.Condition;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
@@ -13,6 +15,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.PostgresClusterSpec.PrimaryUpdateStrategy;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.platform.declaration.AppliedBackups;
 import dev.holdfast.platform.objects.ObjectsState;
 import dev.holdfast.platform.store.StateView;
@@ -21,17 +24,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Derives the conditions that tell whether the spec of a PostgreSQL cluster is in effect. Evidence counts only if it is
+ * Derives the conditions that tell whether the spec of a cluster is in effect. Evidence counts only if it is
  * about the current spec, so a condition is never true for a change that failover-service has not seen (ADR 65).
  */
 public final class AppliedConditions {
 
     private static final String PARAMETERS = "PARAMETERS_APPLIED";
     private static final String BACKUPS = "BACKUPS_APPLIED";
+    private static final String ROUTES = "ROUTES_APPLIED";
 
     private AppliedConditions() {}
 
-    /** Returns no condition for a cluster of another type, or for one that is hibernated and so cannot apply anything. */
+    /** Returns no condition for a cluster that is hibernated and so cannot apply anything. */
     public static List<Condition> of(StateView view, ClusterSnapshot cluster) {
         if (cluster.hibernates()) {
             return List.of();
@@ -50,8 +54,32 @@ public final class AppliedConditions {
                                             AppliedBackups.TYPE,
                                             cluster.cluster().id()))));
                 });
+        cluster.cluster()
+                .spec()
+                .as(RoutedClusterSpec.class)
+                .filter(spec -> !spec.routes().isEmpty() && !cluster.nodes().isEmpty())
+                .ifPresent(_ -> conditions.add(routes(cluster)));
         ObjectsState.conditionOf(view, cluster).ifPresent(conditions::add);
         return conditions;
+    }
+
+    /** A node that has failed its checks is not awaited, because the declaration may be meant to precede it. */
+    private static Condition routes(ClusterSnapshot cluster) {
+        if (cluster.nodes().stream().anyMatch(cluster::takesTraffic)) {
+            return new Condition(ROUTES, TRUE, "APPLIED", "The routes lead to a serving node.");
+        }
+        List<NodeId> joining = cluster.nodes().stream()
+                .filter(node -> cluster.isMeantToServe(node)
+                        && node.weight() > 0
+                        && cluster.healthOf(node.id())
+                                .flatMap(NodeHealth::decided)
+                                .filter(HealthStatus.UNHEALTHY::equals)
+                                .isEmpty())
+                .map(Node::id)
+                .toList();
+        return joining.isEmpty()
+                ? new Condition(ROUTES, TRUE, "APPLIED", "The routes are in effect, but no node can serve them.")
+                : new Condition(ROUTES, FALSE, "NODES_JOINING", "Waiting for the first of the nodes " + joining + ".");
     }
 
     private static Condition parameters(PostgresClusterSpec spec, ClusterSnapshot cluster) {

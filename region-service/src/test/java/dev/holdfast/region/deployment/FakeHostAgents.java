@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.ResourceAccessException;
 
 /** Fake host agents that start and stop instances immediately. */
@@ -26,6 +28,7 @@ final class FakeHostAgents {
     private final Map<Endpoint, Map<NodeId, InstanceReport.State>> hosts = new HashMap<>();
     private final Map<NodeId, InstanceSpec> specs = new TreeMap<>();
     private final Set<Endpoint> unreachable = new HashSet<>();
+    private final Map<Endpoint, Boolean> broken = new HashMap<>();
     private final InstantSource clock;
     private final Map<NodeId, Instant> startedAt = new HashMap<>();
     private final Set<NodeId> closed = new HashSet<>();
@@ -60,6 +63,15 @@ final class FakeHostAgents {
     /** Keeps new instances from starting. */
     void failDownloads(String reason) {
         downloadFailure = Optional.of(reason);
+    }
+
+    void repairDownloads() {
+        downloadFailure = Optional.empty();
+    }
+
+    /** Keeps one host from starting new instances. It accepts them unless its disk is full. */
+    void breakHost(Endpoint agent, boolean diskFull) {
+        broken.put(agent, diskFull);
     }
 
     void closePort(NodeId id) {
@@ -104,7 +116,11 @@ final class FakeHostAgents {
                         Optional.empty(),
                         Optional.ofNullable(specs.get(id))
                                 .map(spec -> new InstanceReport.Port(spec.port(), portState(id))),
-                        downloadFailure);
+                        failure());
+            }
+
+            private Optional<String> failure() {
+                return broken.containsKey(agent) ? Optional.of("Read-only file system") : downloadFailure;
             }
 
             private PortState portState(NodeId id) {
@@ -130,12 +146,13 @@ final class FakeHostAgents {
 
             @Override
             public InstanceReport run(NodeId id, InstanceSpec spec) {
+                if (broken.getOrDefault(agent, false)) {
+                    throw new HttpServerErrorException(HttpStatus.INTERNAL_SERVER_ERROR, "No space left on device");
+                }
                 hostInstances()
                         .putIfAbsent(
                                 id,
-                                downloadFailure.isPresent()
-                                        ? InstanceReport.State.FETCHING
-                                        : InstanceReport.State.RUNNING);
+                                failure().isPresent() ? InstanceReport.State.FETCHING : InstanceReport.State.RUNNING);
                 specs.put(id, spec);
                 startedAt.putIfAbsent(id, clock.instant());
                 return report(id);

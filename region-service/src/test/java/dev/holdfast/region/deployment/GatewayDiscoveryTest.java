@@ -2,9 +2,10 @@ package dev.holdfast.region.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.store.FakeGateway;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ class GatewayDiscoveryTest {
     private static final ClusterId SHOP = new ClusterId("shop");
     private static final NodeId NODE = new NodeId("shop-1");
 
-    private final Map<String, GatewayTrafficApi> gateways = new HashMap<>();
-    private final NodeTrafficPoller poller = new NodeTrafficPoller(() -> gateways, true, Runnable::run);
+    private final Map<String, GatewayApi> gateways = new HashMap<>();
+    private final NodeTraffic poller = new NodeTraffic(FakeGateway.clientOf(() -> gateways));
 
     private Set<NodeId> drained() {
         poller.poll(List.of(SHOP));
@@ -33,10 +34,10 @@ class GatewayDiscoveryTest {
 
     @Test
     void waitsForAnUnreachableGatewayUntilItIsRemoved() {
-        gateways.put("idle", _ -> List.of());
-        gateways.put("terminating", _ -> {
+        gateways.put("idle", FakeGateway.ofNodes(_ -> List.of()));
+        gateways.put("terminating", FakeGateway.ofNodes(_ -> {
             throw new ResourceAccessException("Connection refused");
-        });
+        }));
         assertThat(drained()).isEmpty();
         gateways.remove("terminating");
         assertThat(drained()).containsExactly(NODE);

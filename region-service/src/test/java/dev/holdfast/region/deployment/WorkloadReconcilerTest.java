@@ -7,7 +7,7 @@ import static dev.holdfast.model.StoreFixtures.region;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
@@ -34,6 +34,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.LatencyHistogram;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
+import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -72,6 +73,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.ResourceAccessException;
 
 /** Uses fake hosts that execute every command, and observers that report every running instance as healthy. */
@@ -104,10 +107,10 @@ class WorkloadReconcilerTest {
     private WorkloadReconciler reconciler = newReconciler();
 
     private WorkloadReconciler newReconciler() {
-        return newReconciler(new NodeTrafficPoller(() -> Map.of("gateway", gateway()), true, Runnable::run));
+        return newReconciler(new NodeTraffic(FakeGateway.clientOf(() -> Map.of("gateway", gateway()))));
     }
 
-    private WorkloadReconciler newReconciler(NodeTrafficPoller gateways) {
+    private WorkloadReconciler newReconciler(NodeTraffic gateways) {
         return new WorkloadReconciler(
                 new ReconcilerRuntime(
                         instrumented,
@@ -124,8 +127,8 @@ class WorkloadReconcilerTest {
     }
 
     /** Returns a gateway that drains a node as soon as its admin state changes in the store. */
-    private GatewayTrafficApi gateway() {
-        return cluster -> {
+    private GatewayApi gateway() {
+        return FakeGateway.ofNodes(cluster -> {
             if (!gatewayResponds) {
                 throw new ResourceAccessException("timed out");
             }
@@ -133,7 +136,7 @@ class WorkloadReconcilerTest {
                     .map(node -> new NodeTrafficView(
                             node.id(), node.adminState() == AdminState.ENABLED, inFlight, 0, 0, LatencyHistogram.EMPTY))
                     .toList();
-        };
+        });
     }
 
     private long nanos() {
@@ -441,7 +444,7 @@ class WorkloadReconcilerTest {
 
     @Test
     void discardsGatewayReportsAfterLosingLease() {
-        NodeTrafficPoller gateways = new NodeTrafficPoller(() -> Map.of("gateway", gateway()), true, Runnable::run);
+        NodeTraffic gateways = new NodeTraffic(FakeGateway.clientOf(() -> Map.of("gateway", gateway())));
         WorkloadReconciler first = newReconciler(gateways);
         reconciler = first;
         deploy(1);
@@ -569,6 +572,43 @@ class WorkloadReconcilerTest {
         runTicks(700);
 
         assertThat(newest().outcome().orElseThrow()).contains("is not running: checksum mismatch");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void movesInstancesAwayFromAHostThatCannotStartThem(boolean diskFull) {
+        deploy(1);
+        runTicks(10);
+        agents.breakHost(agent(1), diskFull);
+
+        deploy(2);
+        runTicks(60);
+
+        assertThat(newest().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertThat(instances()).hasSize(NODES).extracting(Instance::host).containsOnly(new HostId("host-2"));
+
+        deploy(3);
+        runTicks(3);
+        assertThat(instances())
+                .as("the next release avoids the host at once")
+                .anyMatch(instance -> instance.release() == 3)
+                .extracting(Instance::host)
+                .containsOnly(new HostId("host-2"));
+    }
+
+    @Test
+    void blamesNoHostForAReleaseThatRunsNowhere() {
+        deploy(1);
+        runTicks(10);
+        agents.failDownloads("checksum mismatch");
+        deploy(2);
+        runTicks(20);
+
+        agents.repairDownloads();
+        deploy(3);
+        runTicks(60);
+
+        assertThat(instances()).extracting(Instance::host).contains(new HostId("host-1"), new HostId("host-2"));
     }
 
     @Test
@@ -804,11 +844,11 @@ class WorkloadReconcilerTest {
                     Optional.empty(),
                     Revision.NONE));
         });
-        GatewayTrafficApi silent = _ -> {
+        GatewayApi silent = FakeGateway.ofNodes(_ -> {
             throw new ResourceAccessException("timed out");
-        };
-        reconciler = newReconciler(
-                new NodeTrafficPoller(() -> Map.of("north", gateway(), "south", silent), true, Runnable::run));
+        });
+        reconciler =
+                newReconciler(new NodeTraffic(FakeGateway.clientOf(() -> Map.of("north", gateway(), "south", silent))));
         deploy(2);
         return agents.running();
     }

@@ -6,8 +6,8 @@ import static dev.holdfast.model.StoreFixtures.node;
 import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.gateway.GatewayTrafficView;
-import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.replication.PrimariesApi;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
@@ -27,9 +27,11 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.traffic.Limits;
 import dev.holdfast.platform.client.ServiceReplicas;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -45,7 +47,7 @@ import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Scaling;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
-import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.RegionTraffic;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.safety.SafetyRule;
 import dev.holdfast.region.safety.SafetyRuleId;
@@ -87,7 +89,7 @@ class EvacuationReconcilerTest {
     private final Map<String, Long> rates = new HashMap<>();
 
     private final Map<String, Long> forwarded = new HashMap<>();
-    private Map<String, RegionTrafficApi> gateways = Map.of();
+    private Map<String, GatewayApi> gateways = Map.of();
 
     /** The regions in which the nodes of {@code shop} return only errors. */
     private final Set<String> erroring = new HashSet<>();
@@ -100,7 +102,7 @@ class EvacuationReconcilerTest {
         RegionMonitor monitor = new RegionMonitor(
                 instrumented,
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
-                new RegionTrafficPoller(() -> gateways, !gateways.isEmpty(), Runnable::run, this::nanos),
+                new RegionTraffic(new TrafficClient(() -> gateways, !gateways.isEmpty(), Runnable::run), this::nanos),
                 SETTINGS.toThresholds());
         SwitchoverRequester requester = new SwitchoverRequester(
                 new ServiceReplicas<PrimariesApi>(
@@ -226,8 +228,13 @@ class EvacuationReconcilerTest {
     }
 
     private void startTraffic() {
-        gateways =
-                Map.of("1", () -> trafficReport("ap"), "2", () -> trafficReport("eu"), "3", () -> trafficReport("us"));
+        gateways = Map.of(
+                "1",
+                FakeGateway.ofTraffic(() -> trafficReport("ap")),
+                "2",
+                FakeGateway.ofTraffic(() -> trafficReport("eu")),
+                "3",
+                FakeGateway.ofTraffic(() -> trafficReport("us")));
         controller = newController();
         REGIONS.forEach(region -> rates.put(region, 100L));
         run(15);
@@ -344,8 +351,13 @@ class EvacuationReconcilerTest {
             return change.put(new Cluster(
                     SHOP, StoreFixtures.httpSpec(shop).with().limits(limits).build(), shop.version()));
         });
-        gateways =
-                Map.of("1", () -> trafficReport("ap"), "2", () -> trafficReport("eu"), "3", () -> trafficReport("us"));
+        gateways = Map.of(
+                "1",
+                FakeGateway.ofTraffic(() -> trafficReport("ap")),
+                "2",
+                FakeGateway.ofTraffic(() -> trafficReport("eu")),
+                "3",
+                FakeGateway.ofTraffic(() -> trafficReport("us")));
         controller = newController();
         Controller<RegionId> standby = newController();
         rates.putAll(Map.of("ap", 30L, "eu", 60L, "us", 30L));

@@ -175,6 +175,20 @@ class ResourceStatusApiTest extends ApiTest {
     }
 
     @Test
+    void routesAreAppliedOnceANodeServesOrNoneIsAboutTo() {
+        expectSuccess(put("/api/v1/clusters/web", """
+                {"routes": [{"host": "web.example"}],
+                 "nodes": [{"id": "web-1", "region": "eu", "zone": "a", "address": "10.0.0.8:80"}]}"""));
+        assertThat(condition("clusters/web", "ROUTES_APPLIED")).isEqualTo("FALSE NODES_JOINING");
+
+        bringIntoService("web-1");
+        assertThat(condition("clusters/web", "ROUTES_APPLIED")).isEqualTo("TRUE APPLIED");
+
+        setVerdict("web-1", HealthStatus.UNHEALTHY, 1);
+        assertThat(condition("clusters/web", "ROUTES_APPLIED")).isEqualTo("TRUE APPLIED");
+    }
+
+    @Test
     void parametersAreAppliedOnlyByARolloutOfTheSameValuesToEveryNode() {
         assertThat(condition("clusters/orders", "PARAMETERS_APPLIED")).isEqualTo("TRUE APPLIED");
         expectSuccess(patch("/api/v1/clusters/orders", """

@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param takesTraffic whether the routing table allows new requests to the node
  * @param outstanding number of in-flight requests, including those whose response body is being sent
  * @param connections number of open connections through TCP listeners
- * @param ejectedUntil end of the node's ejection by this gateway. Absent unless ejected.
+ * @param ejectedUntil end of the node's ejection by this gateway, or the next test of a node that accepts no
+ *     connection. Absent unless ejected.
  */
 public record GatewayNodeView(
         NodeId node,

@@ -19,6 +19,7 @@ import dev.holdfast.model.traffic.LatencyHistogram;
  *     disconnected, or until the headers of an event stream or upgraded connection. It also includes attempts that
  *     were abandoned after an unusually long wait, which are not in {@code responses}.
  * @param ejected whether this gateway has ejected the node
+ * @param clientErrors cumulative number of responses with a 4xx status
  */
 public record NodeTrafficView(
         NodeId node,
@@ -27,16 +28,18 @@ public record NodeTrafficView(
         long responses,
         long errors,
         LatencyHistogram latency,
-        Boolean ejected) {
+        Boolean ejected,
+        Long clientErrors) {
 
     public NodeTrafficView {
         // Absent in responses from an older gateway.
         ejected = requireNonNullElse(ejected, false);
+        clientErrors = requireNonNullElse(clientErrors, 0L);
     }
 
-    /** Creates the view of a node that is not ejected. */
+    /** Creates the view of a node that is not ejected and has sent no 4xx status. */
     public NodeTrafficView(
             NodeId node, boolean takesTraffic, int inFlight, long responses, long errors, LatencyHistogram latency) {
-        this(node, takesTraffic, inFlight, responses, errors, latency, false);
+        this(node, takesTraffic, inFlight, responses, errors, latency, false, 0L);
     }
 }

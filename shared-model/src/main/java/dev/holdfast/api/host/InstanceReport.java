@@ -28,6 +28,9 @@ public record InstanceReport(
         Optional<String> detail)
         implements InstanceReportBuilder.With {
 
+    /** The start of {@code detail} if the host could not create the process. */
+    public static final String LAUNCH_FAILURE = "cannot start the process: ";
+
     /** The lifecycle state of an instance. */
     public enum State {
         /** The artifact is being downloaded, or the download is waiting for a retry. */
@@ -48,5 +51,12 @@ public record InstanceReport(
     /** Creates a report without CPU usage and port. */
     public InstanceReport(NodeId id, State state, Instant since, int restarts, Optional<String> detail) {
         this(id, state, since, restarts, Optional.empty(), Optional.empty(), detail);
+    }
+
+    /** Returns whether the host has failed to fetch or launch the instance, as opposed to its process having exited. */
+    public boolean hasFailedToStart() {
+        return detail.filter(text ->
+                        state == State.FETCHING || (state == State.RESTARTING && text.startsWith(LAUNCH_FAILURE)))
+                .isPresent();
     }
 }

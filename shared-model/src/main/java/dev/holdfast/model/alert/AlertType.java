@@ -18,7 +18,7 @@ public enum AlertType {
             Severity.CRITICAL,
             30,
             "cluster-down",
-            "A cluster has no healthy primary, no serving node, or too few standbys to commit."),
+            "A cluster has no healthy primary, no serving node or too few standbys to commit, or most requests fail."),
     REDUNDANCY_LOST(
             Severity.WARNING,
             60,
@@ -55,7 +55,11 @@ public enum AlertType {
             Unit.PERCENT,
             "disk-space-low",
             "The file system of a PostgreSQL node's data or WAL is at least this full."),
-    NODE_PROBLEM(Severity.WARNING, 60, "node-problem", "The agent of a PostgreSQL node reports a problem."),
+    NODE_PROBLEM(
+            Severity.WARNING,
+            60,
+            "node-problem",
+            "The agent of a PostgreSQL node reports a problem, or a gateway has ejected a node that passes its check."),
     AGENT_UNREACHABLE(Severity.WARNING, 30, "agent-unreachable", "The agent of a PostgreSQL node does not respond."),
     NO_OBSERVER_QUORUM(
             Severity.CRITICAL, 30, "observers-without-quorum", "Too few observers can vote to reach verdicts."),
@@ -106,7 +110,7 @@ public enum AlertType {
             Severity.CRITICAL,
             90,
             "control-plane-degraded",
-            "A control service has no live replica, an observer is missing or isolated, or the store cannot fail over."),
+            "A gateway, observer or replica of a control service is missing or isolated, or the store cannot fail over."),
     STORE_UNAVAILABLE(
             Severity.CRITICAL, 30, "store-unavailable", "A replica of health-service cannot write to the store.");
 

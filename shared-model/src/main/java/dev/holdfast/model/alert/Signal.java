@@ -21,7 +21,7 @@ public record Signal(AlertType rule, Map<String, String> labels, long value, Str
     public static final String NODE = "node";
     public static final String PLAN = "plan";
 
-    /** A control service or an observer. */
+    /** A control service, a gateway, a receiver or a part of a cluster. */
     public static final String COMPONENT = "component";
 
     public static final Set<String> LABELS = Set.of(REGION, CLUSTER, NODE, PLAN, COMPONENT);
@@ -42,6 +42,11 @@ public record Signal(AlertType rule, Map<String, String> labels, long value, Str
 
     public static Map<String, String> labelsOf(ClusterId cluster) {
         return Map.of(CLUSTER, cluster.value());
+    }
+
+    /** Returns the labels for the requests to a cluster, as the gateways count them. */
+    public static Map<String, String> labelsOfRequests(ClusterId cluster) {
+        return Map.of(CLUSTER, cluster.value(), COMPONENT, "requests");
     }
 
     public static Map<String, String> labelsOf(Node node) {

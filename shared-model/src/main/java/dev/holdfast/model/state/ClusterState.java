@@ -171,6 +171,16 @@ public record ClusterState(
                     && spares.filter(known -> known.isActive(node.id())).isEmpty();
         }
 
+        /** Returns whether gateways send requests to this inactive spare when no other node can serve them. */
+        public boolean isFallbackSpare(Node node) {
+            // A spare with webhooks cannot serve until it has been promoted.
+            return isInactiveSpare(node)
+                    && cluster.spec().webhooks().isEmpty()
+                    && spares.flatMap(ClusterSpares::paused).isEmpty()
+                    && !isInDisabledRegion(node)
+                    && node.takesTraffic(cluster.spec(), healthOf(node.id()));
+        }
+
         public Optional<NodeHealth> healthOf(NodeId node) {
             return Optional.ofNullable(health.get(node));
         }

@@ -12,6 +12,7 @@ import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.traffic.Route;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,5 +109,12 @@ public sealed interface ClusterSpec permits RoutedClusterSpec, PostgresClusterSp
     /** Returns the server parameters that agents apply; none if the nodes have no agents. */
     default Map<String, String> effectiveParameters() {
         return Map.of();
+    }
+
+    /** Returns whether downtime is planned for this time. */
+    default boolean isInMaintenanceWindow(Instant time) {
+        return availability().stream()
+                .flatMap(objective -> objective.maintenanceWindows().stream())
+                .anyMatch(window -> window.contains(time));
     }
 }

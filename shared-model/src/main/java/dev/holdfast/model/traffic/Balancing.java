@@ -17,8 +17,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param hashKey request attribute hashed by {@code CONSISTENT_HASH}. Defaults to the client address.
  * @param hashBalanceFactor percentage of its share of the in-flight requests above which {@code CONSISTENT_HASH} skips
  *     a node, such as 150. Skipping breaks session affinity. Defaults to no limit.
- * @param panicThreshold percentage of available nodes below which traffic goes to all serving nodes, regardless of
- *     health. 0 disables it. Defaults to {@code 50}.
+ * @param panicThreshold percentage of available nodes below which traffic also goes to unhealthy nodes that are not
+ *     ejected. 0 disables it. Defaults to {@code 50}.
  * @param preferZone whether gateways prefer nodes in their own zone, as capacity allows. Defaults to {@code false}.
  * @param slowStart time over which a new node ramps from a tenth to its full traffic share. Defaults to {@code 0s}.
  * @param stickyCookie cookie that pins a client to one node or region. Disabled by default.

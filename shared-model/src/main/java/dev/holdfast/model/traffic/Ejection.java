@@ -12,17 +12,19 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The outlier detection settings, with which a gateway ejects a node independently of health checks.
  *
- * @param consecutiveFailures consecutive failures that eject a node: connection failures, timeouts of an unresponsive
- *     node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to
+ * @param consecutiveFailures consecutive failures that eject a node: timeouts of an unresponsive node, and resets or
+ *     502, 503 or 504 responses to requests that another node then served. 0 disables ejection, except of nodes that
+ *     accept no connection. Defaults to
  *     {@code 5}.
- * @param failurePercent failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other
- *     nodes fail at less than half that rate. 0 disables it. Defaults to {@code 50}.
+ * @param failurePercent failure percentage over 10 seconds and at least 20 requests that ejects a node, if another
+ *     node fails hardly any, or the others less than half that rate. 0 disables it. Defaults to {@code 50}.
  * @param slowAfter time to response headers above which a request counts toward {@code failurePercent}. Disabled by
  *     default.
  * @param baseEjectionTime duration of the first ejection, added again for each consecutive one. Defaults to
  *     {@code 10s}.
  * @param maxEjectionTime maximum duration of an ejection. Defaults to {@code 5m}.
- * @param maxEjectionPercent maximum percentage of serving nodes ejected at once. Defaults to {@code 50}.
+ * @param maxEjectionPercent maximum percentage of serving nodes ejected at once, unless a remaining node serves its
+ *     requests. 0 disables ejection. Defaults to {@code 50}.
  */
 public record Ejection(
         @Min(0) @Max(1000) Integer consecutiveFailures,

@@ -12,11 +12,12 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The retry policy of a cluster. A request that may have reached a node is retried only if it is idempotent.
  *
- * @param maxAttempts maximum attempts, each on a different node. 1 disables retries. Defaults to {@code 3}.
+ * @param maxAttempts maximum attempts, each on a different node. A failed connection does not count. 1
+ *     disables retries. Defaults to {@code 3}.
  * @param perTryTimeout time after which an idempotent request without response headers is abandoned and sent to another
  *     node, which executes it again. Disabled by default.
- * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to
- *     {@code true}.
+ * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe, and an
+ *     idempotent one when its node has stalled. Defaults to {@code true}.
  * @param requestTimeout time allowed from the end of the request body to the response headers, over all attempts, after
  *     which the client receives 504. Defaults to {@code 30s}.
  * @param budgetPercent retry budget, as a percentage of the requests in the last 10 seconds. Defaults to {@code 20}.

@@ -38,6 +38,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param rateLimit rate limit per client. Defaults to none.
  * @param retries overrides of the cluster's retry policy and timeouts. Defaults to none.
  * @param streamIdleTimeout how long a node may send no data during a response. Defaults to the cluster's limit.
+ * @param longPolling whether clients wait for events on this route. A request that gets no response then counts neither
+ *     against its node nor, if its client leaves, against availability. Defaults to false.
  * @param cors CORS policy that the gateway applies. By default, the nodes handle cross-origin requests.
  * @param allowHttp whether the route is also served on the port that redirects to HTTPS. Defaults to false.
  * @param response response that is sent instead of forwarding the request. Defaults to none.
@@ -75,6 +77,7 @@ public record Route(
         Optional<@Valid RateLimit> rateLimit,
         Optional<@Valid RouteRetries> retries,
         Optional<@DurationMin(millis = 1) @DurationMax(hours = 24) Duration> streamIdleTimeout,
+        Optional<Boolean> longPolling,
         Optional<@Valid CorsPolicy> cors,
         Boolean allowHttp,
         Optional<@Valid FixedResponse> response,
@@ -104,6 +107,7 @@ public record Route(
                 List.of(),
                 Map.of(),
                 Priority.NORMAL,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

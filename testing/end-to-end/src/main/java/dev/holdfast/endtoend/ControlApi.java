@@ -61,6 +61,11 @@ public final class ControlApi {
         return requireSuccess(send("POST", path, Optional.of(json)));
     }
 
+    /** Sends a POST request that takes effect once, however often it is repeated with the same key. */
+    public JsonNode post(String path, String json, UUID key) throws IOException, InterruptedException {
+        return requireSuccess(send("POST", path, Optional.of(json), key));
+    }
+
     public JsonNode put(String path, String json) throws IOException, InterruptedException {
         return requireSuccess(send("PUT", path, Optional.of(json)));
     }
@@ -189,9 +194,14 @@ public final class ControlApi {
 
     private HttpResponse<String> send(String method, String path, Optional<String> json)
             throws IOException, InterruptedException {
+        return send(method, path, json, UUID.randomUUID());
+    }
+
+    private HttpResponse<String> send(String method, String path, Optional<String> json, UUID key)
+            throws IOException, InterruptedException {
         HttpRequest.Builder request = request(path)
                 .header("Accept", "application/json")
-                .header("Idempotency-Key", UUID.randomUUID().toString())
+                .header("Idempotency-Key", key.toString())
                 .method(method, json.map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody));
         String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
         json.ifPresent(body -> request.header("Content-Type", type));

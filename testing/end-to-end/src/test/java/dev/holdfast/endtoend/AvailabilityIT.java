@@ -75,6 +75,10 @@ class AvailabilityIT {
             JsonNode report = database.latestReport();
             assertThat(outage.incidents())
                     .anyMatch(incident -> incident.path("id").equals(report.path("incident")));
+            if (kind % 2 == 0) {
+                assertThat(outage.incidents())
+                        .allMatch(incident -> incident.path("cause").asString().startsWith("Switchover from"));
+            }
             errors.add(
                     durationOf(report, "outage").minus(outage.measured()).abs().toMillis());
         }

@@ -1,11 +1,15 @@
 package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.endtoend.site.SiteLoss;
 import dev.holdfast.endtoend.site.ThreeSites;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,12 +21,38 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(NetworkNamespaceCondition.class)
 class SiteLossIT {
 
-    @Test
-    void resumesWritesWithoutLossWhenTheSiteIsKilledOrPartitioned(
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+    @BeforeAll
+    static void requireEtcd() {
         assumeTrue(
                 "true".equals(System.getenv("CI")) || SystemCommand.find("etcd").isPresent(),
                 "etcd is not on the PATH");
+    }
+
+    @Test
+    void namesTheProcessesOfALostSite(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
+            ControlApi control = installation.control(installation.sites().getFirst());
+            installation.partition(installation.sites().getLast());
+
+            await().atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(5))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(control.get("/api/v1/risks")
+                                    .path("items")
+                                    .valueStream()
+                                    .filter(risk -> risk.has("alert"))
+                                    .map(risk -> risk.path("summary").asString())
+                                    .collect(Collectors.joining("\n")))
+                            .containsOnlyOnce("The gateway-service at")
+                            .containsOnlyOnce("The failover-service at")
+                            .containsOnlyOnce("The region-service at")
+                            .containsOnlyOnce("sends no heartbeat"));
+        }
+    }
+
+    @Test
+    void resumesWritesWithoutLossWhenTheSiteIsKilledOrPartitioned(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
             for (SiteLoss loss : SiteLoss.values()) {
                 SiteLoss.Result result = loss.run(installation, installation.colocatePrimariesWithController());

@@ -45,8 +45,16 @@ public abstract sealed class ClusterTimeline permits WriteTimeline, RequestTimel
                         firstAvailableAt.stream(), changed.stream().map(Incident::startedAt))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        if (firstAvailableAt.equals(Optional.of(firstSeenAt)) || stored.lapsesBefore(firstSeenAt)) {
-            changed.addFirst(stored.endBy(firstSeenAt));
+        boolean continues = firstAvailableAt.equals(Optional.of(firstSeenAt))
+                ? !changed.isEmpty()
+                        && changed.getFirst()
+                                .startedAt()
+                                .isBefore(stored.until().plus(stablePeriod()))
+                : !stored.lapsesBefore(firstSeenAt);
+        if (!continues) {
+            Incident ended = stored.endBy(firstSeenAt);
+            changed.addFirst(ended);
+            latest = latest.or(() -> Optional.of(ended));
             return;
         }
         Incident own = changed.getFirst();
@@ -60,9 +68,14 @@ public abstract sealed class ClusterTimeline permits WriteTimeline, RequestTimel
         latest = latest.map(last -> last.equals(own) ? joined : last);
     }
 
+    /** Returns how long the cluster must be available between two outages for them to be separate incidents. */
+    Duration stablePeriod() {
+        return Duration.ZERO;
+    }
+
     /** Ends an outage that a former observer has stored as ongoing after this timeline had resumed. */
     public void endIfOrphaned(Incident stored) {
-        if (Stream.concat(latest.stream(), changed.stream())
+        if (Stream.concat(ongoing().stream(), changed.stream())
                 .noneMatch(own -> own.id().equals(stored.id()))) {
             changed.addFirst(stored.endBy(stored.until()));
         }
@@ -80,6 +93,10 @@ public abstract sealed class ClusterTimeline permits WriteTimeline, RequestTimel
         measurements.clear();
         changed.clear();
         return changes;
+    }
+
+    final Optional<Incident> latest() {
+        return latest;
     }
 
     final Optional<Incident> ongoing() {

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * Whether a PostgreSQL cluster acknowledges commits, according to one set of reports.
  *
  * @param at when the evidence was produced, on the store's clock
- * @param cause why the cluster is not writable; otherwise empty
+ * @param cause why the cluster is not writable; otherwise the recent request of an operator, or empty
  * @param unconfirmed the LSN that the synchronous standbys have confirmed, if the primary has flushed more
  * @param past what the agents remember
  */
@@ -40,6 +40,9 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
 
     /** Standbys keep a broken connection for several seconds, so they vouch for a primary only after this time. */
     static final Duration DETECTION_TIME = Duration.ofSeconds(10);
+
+    /** A standby that is still missing so long after a requested change of the primary has a fault of its own. */
+    private static final Duration REQUEST_AFTERMATH = Duration.ofMinutes(2);
 
     public enum State {
         WRITABLE,
@@ -172,11 +175,14 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
         if (quorum.standbys().size() - missing.size() < quorum.required()) {
             return unwritable(at, describeStandbys(conditions, missing));
         }
-        return writable(
+        return new Writability(
+                State.WRITABLE,
                 at,
+                describeRecentRequest(conditions),
                 quorum.confirmedLsn(sender.flushed())
                         .filter(lsn -> quorum.required() > 0
-                                && lsn.isBefore(report.position().flushed())));
+                                && lsn.isBefore(report.position().flushed())),
+                Past.NONE);
     }
 
     private static Writability withoutReport(
@@ -232,13 +238,8 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
     private static Optional<String> describeRequest(PrimaryRecord record) {
         NodeId primary = record.primaryState().primary();
         return record.activeFailover()
-                .filter(failover -> failover.kind() != ActiveFailover.Kind.AUTOMATIC_FAILOVER
-                        && record.phase() != FailoverPhase.RECOVERING)
-                .map(failover -> "%s from %s: %s."
-                        .formatted(
-                                failover.kind() == ActiveFailover.Kind.SWITCHOVER ? "Switchover" : "Manual failover",
-                                failover.formerPrimary(),
-                                failover.cause()))
+                .filter(_ -> record.phase() != FailoverPhase.RECOVERING)
+                .flatMap(Writability::describeRequest)
                 .or(() -> record.maintenanceTasks()
                         .pendingRestart(primary)
                         .map(_ -> "Requested restart of the primary " + primary + "."))
@@ -247,13 +248,37 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
                         .map(_ -> "A restore replaced the data of the cluster."));
     }
 
+    private static Optional<String> describeRequest(ActiveFailover failover) {
+        return failover.kind() == ActiveFailover.Kind.AUTOMATIC_FAILOVER
+                ? Optional.empty()
+                : Optional.of("%s from %s: %s."
+                        .formatted(
+                                failover.kind() == ActiveFailover.Kind.SWITCHOVER ? "Switchover" : "Manual failover",
+                                failover.formerPrimary(),
+                                failover.cause()));
+    }
+
+    /** Describes the request after which the standbys must find a new primary, followed by a space; or else nothing. */
+    private static String describeRecentRequest(FailoverConditions conditions) {
+        return conditions
+                .record()
+                .activeFailover()
+                .filter(failover -> failover.startedAt()
+                        .plus(REQUEST_AFTERMATH)
+                        .isAfter(conditions.snapshot().now()))
+                .flatMap(Writability::describeRequest)
+                .map(request -> request + " ")
+                .orElse("");
+    }
+
     private static String describeStandbys(FailoverConditions conditions, List<NodeId> missing) {
         return missing.stream()
                 .sorted()
                 .map(node -> NodeDiagnosis.of(conditions, node)
                         .map(NodeDiagnosis::toString)
                         .orElse(node + " is not connected"))
-                .collect(Collectors.joining("; ", "Commits waited for a synchronous standby: ", "."));
+                .collect(Collectors.joining(
+                        "; ", describeRecentRequest(conditions) + "Commits waited for a synchronous standby: ", "."));
     }
 
     static Writability writable(Instant at, Optional<Lsn> unconfirmed) {

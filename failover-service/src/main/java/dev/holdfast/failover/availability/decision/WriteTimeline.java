@@ -63,7 +63,7 @@ public final class WriteTimeline extends ClusterTimeline {
         sampledAt = now;
         boolean wasDown = ongoing().isPresent();
         Optional<Writability.Period> missed = sample.past().stall().filter(this::wasMissed);
-        missed.ifPresent(this::addMissedOutage);
+        missed.ifPresent(outage -> addMissedOutage(outage, describeUnconfirmed(sample)));
         Instant at = sample.at().truncatedTo(ChronoUnit.MILLIS);
         switch (sample.state()) {
             case UNKNOWN -> hasGap = true;
@@ -110,16 +110,20 @@ public final class WriteTimeline extends ClusterTimeline {
     }
 
     /** Adds the part of an outage that lies in time without evidence. */
-    private void addMissedOutage(Writability.Period outage) {
+    private void addMissedOutage(Writability.Period outage, String cause) {
         cursor = latestOf(outage.from(), cursor);
         // An agent notices a stall with some delay, during which its reports were counted as writable.
         Instant start = wasWritable ? outage.from() : cursor;
-        Incident incident = ongoing().orElseGet(() -> startIncident(start, MAX_WAL_DELAY, UNCONFIRMED));
+        Incident incident = ongoing().orElseGet(() -> startIncident(start, MAX_WAL_DELAY, cause));
         account(outage.until(), false);
         // The same incident is reopened if the sample shows that the outage goes on.
         update(incident.withUntil(cursor).withOngoing(false));
         advance(cursor, false);
         hasGap = true;
+    }
+
+    private static String describeUnconfirmed(Writability sample) {
+        return sample.state() == Writability.State.WRITABLE ? sample.cause() + UNCONFIRMED : UNCONFIRMED;
     }
 
     /** A standby that is frozen or cut off stays connected for some seconds, but confirms nothing. */
@@ -129,7 +133,7 @@ public final class WriteTimeline extends ClusterTimeline {
             reportedAt = at;
             onWritable(at);
         } else if (at.isAfter(reportedAt.plus(MAX_WAL_DELAY))) {
-            onUnwritable(at, Writability.unwritable(at, UNCONFIRMED));
+            onUnwritable(at, Writability.unwritable(at, describeUnconfirmed(sample)));
         }
     }
 

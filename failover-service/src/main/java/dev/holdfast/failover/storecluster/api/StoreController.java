@@ -13,6 +13,7 @@ import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.storecluster.StoreReconciler;
 import dev.holdfast.failover.storecluster.decision.StoreStatus;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.signal.ReplicaReporter;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
@@ -46,8 +47,10 @@ class StoreController {
     private static final String DRY_RUN = "Dry run: the resulting state";
 
     private final Optional<StoreReconciler> reconciler;
+    private final Optional<ReplicaReporter> reporter;
 
-    StoreController(Optional<StoreReconciler> reconciler) {
+    StoreController(Optional<StoreReconciler> reconciler, Optional<ReplicaReporter> reporter) {
+        this.reporter = reporter;
         this.reconciler = reconciler;
     }
 
@@ -57,7 +60,8 @@ class StoreController {
     ResponseEntity<StoreView> get() {
         return reconciler
                 .map(running -> toResponse(ResponseEntity.ok(), running.status()))
-                .orElseGet(() -> ResponseEntity.ok(StoreView.UNMANAGED));
+                .orElseGet(
+                        () -> ResponseEntity.ok(StoreView.unmanaged(reporter.flatMap(ReplicaReporter::failingSince))));
     }
 
     @PostMapping("/switchover")

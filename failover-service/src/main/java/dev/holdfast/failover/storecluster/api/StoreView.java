@@ -16,13 +16,15 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The state of the store cluster.
  *
- * @param managed whether Holdfast runs the store as a cluster. If not, the other fields are absent or empty.
+ * @param managed whether Holdfast runs the store as a cluster. If not, only {@code problems} can have a value.
  * @param recordLocation etcd key or ConfigMap that holds the primary record
  * @param primary the only node that may be primary in this epoch. Absent before bootstrap.
  * @param epoch increases whenever the primary may change
@@ -30,7 +32,7 @@ import java.util.Optional;
  * @param guaranteed synchronous quorum that is guaranteed to have every acknowledged change
  * @param blocked reason that no action is taken despite a fault
  * @param readiness whether the store could fail over now, which also requires etcd or the Kubernetes API
- * @param problems reasons that the store is not fully redundant. Empty if it would survive the loss of any node.
+ * @param problems reasons that the store is unavailable or, if it is managed, would not survive the loss of any node
  * @param nodes the three nodes, as the responding replica sees them
  * @param events up to 50 recent decisions, oldest first
  */
@@ -48,11 +50,19 @@ public record StoreView(
         List<StoreNodeView> nodes,
         List<StoreEvent> events) {
 
-    static final StoreView UNMANAGED = StoreViewBuilder.builder()
-            .problems(List.of())
-            .nodes(List.of())
-            .events(List.of())
-            .build();
+    /** @param failingSince since when this replica has been unable to write to the store */
+    static StoreView unmanaged(Optional<Instant> failingSince) {
+        return StoreViewBuilder.builder()
+                .problems(failingSince.stream()
+                        .map(since ->
+                                ("The store has accepted no write since %s. Until it does, no primary fails over and"
+                                                + " no verdict changes. Gateways keep routing.")
+                                        .formatted(since.truncatedTo(ChronoUnit.SECONDS)))
+                        .toList())
+                .nodes(List.of())
+                .events(List.of())
+                .build();
+    }
 
     /**
      * A node of the store cluster.

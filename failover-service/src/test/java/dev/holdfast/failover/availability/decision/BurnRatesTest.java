@@ -32,7 +32,7 @@ class BurnRatesTest {
                 })
                 .toList();
 
-        assertThat(new BurnRates(new AvailabilityObjective(99.9, 30), minutes, List.of(), NOW).signals(SHOP))
+        assertThat(new BurnRates(new AvailabilityObjective(99.9, 30, List.of()), minutes, List.of(), NOW).signals(SHOP))
                 .filteredOn(signal -> signal.rule() == AlertType.ERROR_BUDGET_FAST_BURN)
                 .extracting(Signal::value)
                 .containsExactly(fires ? 1L : 0L);
@@ -42,14 +42,15 @@ class BurnRatesTest {
     void switchoverOfANewClusterFiresNothing() {
         List<Rollup> first = List.of(new Rollup(SHOP, NOW.minusSeconds(60), NOW, 59_000, 1000, 60_000));
 
-        assertThat(new BurnRates(new AvailabilityObjective(99.9, 30), first, first, NOW).signals(SHOP))
+        assertThat(new BurnRates(new AvailabilityObjective(99.9, 30, List.of()), first, first, NOW).signals(SHOP))
                 .extracting(Signal::value)
                 .containsOnly(0L);
     }
 
     @Test
     void reportsNothingWithoutRecentMeasurements() {
-        assertThat(new BurnRates(new AvailabilityObjective(99.9, 30), List.of(), List.of(), NOW).signals(SHOP))
+        assertThat(new BurnRates(new AvailabilityObjective(99.9, 30, List.of()), List.of(), List.of(), NOW)
+                        .signals(SHOP))
                 .isEmpty();
     }
 }

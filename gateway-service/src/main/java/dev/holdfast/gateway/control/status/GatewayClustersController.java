@@ -102,14 +102,16 @@ final class GatewayClustersController {
     @Operation(
             operationId = "getRequestOutcomes",
             summary = "Get request outcomes",
-            description = "Returns the good and bad client requests in each recent second.")
+            description =
+                    "Returns the good and bad client requests in each recent second, and the nodes that fail them.")
     RequestOutcomesView outcomes(
             @Parameter(description = "Number of seconds. A gateway keeps at least 300.")
                     @RequestParam(defaultValue = "60")
                     int seconds,
             Authentication caller,
             ServerHttpRequest request) {
-        return meters.outcomes().view(location.global(), seconds, VisibleClusters.of(caller, request, state)::includes);
+        return meters.outcomes()
+                .view(location.global(), seconds, VisibleClusters.of(caller, request, state)::includes, activity);
     }
 
     @GetMapping("/api/v1/gateway/clusters/{id}/nodes")

@@ -121,9 +121,8 @@ final class StatusProjection {
     }
 
     private static boolean isRoutedTo(FeedNode node, GatewayNodeView routing, boolean panic) {
-        return panic
-                ? node.traffic().inService()
-                : routing.takesTraffic() && routing.ejectedUntil().isEmpty();
+        return (panic ? node.traffic().inService() : routing.takesTraffic())
+                && routing.ejectedUntil().isEmpty();
     }
 
     private static NodeStatus nodeStatus(

@@ -83,7 +83,7 @@ public record StatusView(
      * @param healthy number of healthy nodes
      * @param takingTraffic number of nodes to which this gateway routes, directly or through regional gateways
      * @param down whether the cluster has routes, but no node that is eligible for traffic
-     * @param panic whether so few nodes are available that this gateway routes to all of them, regardless of health
+     * @param panic whether so few nodes are available that this gateway routes to them regardless of health
      * @param primary primary state of an active-passive cluster
      * @param spares spare state of an N+1 cluster
      * @param lostDependency cluster in {@code check.dependsOn} that is down. While present, only refused connections

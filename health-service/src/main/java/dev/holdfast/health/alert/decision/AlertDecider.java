@@ -132,7 +132,9 @@ public final class AlertDecider {
         if (conditions.statusOf(key) == MissingSignal.ENDED) {
             Instant since = continueTimer(key, before.clearSince(), after.clearSince(), now);
             Duration delay = conditions.partial().contains(key) ? RECOVERY_TIMEOUT : RESOLVE_DELAY;
-            return hasElapsed(since, delay, now) ? Optional.of("the condition has ended") : Optional.empty();
+            return hasElapsed(since, delay, now)
+                    ? Optional.of(conditions.endReasons().getOrDefault(key, "the condition has ended"))
+                    : Optional.empty();
         }
         if (conditions.statusOf(key) == MissingSignal.UNKNOWN) {
             return Optional.empty();

@@ -20,6 +20,7 @@ import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.Redundancy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,8 +36,7 @@ public final class ConditionAssessor {
     public static final String FAILOVER_SERVICE = "failover-service";
 
     private static final int MAX_NODES_DESCRIBED = 3;
-    private static final String STORE = "store";
-
+    private static final String HEALTH_SERVICE = "health-service";
     private static final String REGION_SERVICE = "region-service";
     private static final List<String> SERVICES = List.of(FAILOVER_SERVICE, REGION_SERVICE);
 
@@ -96,15 +96,39 @@ public final class ConditionAssessor {
                 .map(Alert::key)
                 .filter(key -> !known.contains(key) && assessor.exists(key.labels()))
                 .collect(Collectors.toMap(key -> key, key -> assessor.interpretMissingSignal(key, liveServices)));
+        Map<AlertKey, String> endReasons = new HashMap<>();
+        alerts.firing()
+                .forEach(alert ->
+                        assessor.findEndReason(alert.key()).ifPresent(reason -> endReasons.put(alert.key(), reason)));
         return new Conditions(
                 assessor.signals,
                 assessor.causes,
                 missing,
+                endReasons,
                 assessor.partial,
                 cluster.clusters().values().stream()
                         .map(ClusterSnapshot::cluster)
                         .collect(Collectors.toMap(
                                 each -> each.id().value(), each -> each.spec().labels())));
+    }
+
+    /** Returns why the alert no longer applies although nothing has recovered. */
+    private Optional<String> findEndReason(AlertKey key) {
+        if (!exists(key.labels())) {
+            return Optional.of("its cluster or node was deleted or hibernated");
+        }
+        if (key.rule() != AlertType.NODE_DOWN && key.rule() != AlertType.REDUNDANCY_LOST) {
+            return Optional.empty();
+        }
+        String node = key.labels().get(Signal.NODE);
+        return Signal.clusterOf(key.labels())
+                .map(cluster.clusters()::get)
+                .flatMap(snapshot -> snapshot.nodes().stream()
+                        .filter(each -> node == null || node.equals(each.id().value()))
+                        .filter(each -> each.adminState() != AdminState.ENABLED && isDown(snapshot, each))
+                        .findFirst())
+                .map(each -> "node %s was taken out of service (%s); it is still unhealthy"
+                        .formatted(each.id(), each.adminState()));
     }
 
     /** Decides what it means that a firing alert has no signal, although its cluster and node exist. */
@@ -120,9 +144,19 @@ public final class ConditionAssessor {
             // These are derived from the cluster state, unless failover-service reports on a pooler or the store.
             case NODE_DOWN, REGION_DOWN, REDUNDANCY_LOST, FAILOVER_BLOCKED, NO_OBSERVER_QUORUM, STORE_UNAVAILABLE ->
                 MissingSignal.ENDED;
-            case CLUSTER_DOWN -> MissingSignal.endedIf(component.isEmpty() || reporterIsLive);
+            case CLUSTER_DOWN ->
+                Signal.clusterOf(key.labels()).map(Signal::labelsOfRequests).equals(Optional.of(key.labels()))
+                        ? MissingSignal.withdrawnIf(reporterIsLive)
+                        : MissingSignal.endedIf(component.isEmpty() || reporterIsLive);
+            // failover-service reports on the store, on each gateway and on each replica.
             case CONTROL_PLANE_DEGRADED ->
-                component.equals(STORE) ? MissingSignal.withdrawnIf(reporterIsLive) : MissingSignal.ENDED;
+                SERVICES.contains(component) || component.equals(HEALTH_SERVICE)
+                        ? MissingSignal.ENDED
+                        : MissingSignal.withdrawnIf(reporterIsLive);
+            // A node without an agent has a signal only while gateways avoid it, and shortly after.
+            case NODE_PROBLEM ->
+                MissingSignal.withdrawnIf(reporterIsLive
+                        && settings.filter(ClusterSpec::hasAgents).isEmpty());
             case FAILOVER_NOT_READY, DURABILITY_WEAKENED ->
                 MissingSignal.endedIf(
                         settings.flatMap(ClusterSpec::failoverPolicy).isEmpty());
@@ -205,6 +239,9 @@ public final class ConditionAssessor {
                         clusterDown,
                         summary + describeNodes(snapshot, snapshot.nodes()),
                         singleRegion ? regions : Set.of()));
+        causes.put(
+                new AlertKey(AlertType.CLUSTER_DOWN, Signal.labelsOfRequests(id)),
+                union(singleRegion ? regions : Set.of(), Set.of(clusterDown)));
         causes.put(new AlertKey(AlertType.ERROR_BUDGET_FAST_BURN, labels), Set.of(clusterDown));
         causes.put(
                 new AlertKey(AlertType.ERROR_BUDGET_SLOW_BURN, labels),
@@ -300,11 +337,19 @@ public final class ConditionAssessor {
                 live.stream().mapToInt(Observer::declaredObservers).max().orElse(1));
         long voters = live.stream().filter(Observer::canVote).count();
         String count = "%d of %d observers can vote".formatted(voters, expected);
+        // Observers that were replaced long ago are still listed.
+        String absent = observers.stream()
+                .filter(observer -> !observer.canVote())
+                .sorted(Comparator.comparing(Observer::heartbeatAt).reversed())
+                .limit(Math.min(MAX_NODES_DESCRIBED, expected - voters))
+                .map(observer -> " Observer %s %s."
+                        .formatted(observer.id(), observer.live() ? "is isolated" : "sends no heartbeat"))
+                .collect(Collectors.joining());
         if (voters <= expected / 2) {
-            add(NO_QUORUM, count + ", so node failures are not detected.", Set.of());
+            add(NO_QUORUM, count + ", so node failures are not detected." + absent, Set.of());
         }
         if (voters < expected) {
-            add(degraded("health-service"), count + ".", Set.of(NO_QUORUM));
+            add(degraded(HEALTH_SERVICE), count + "." + absent, Set.of(NO_QUORUM));
         }
     }
 

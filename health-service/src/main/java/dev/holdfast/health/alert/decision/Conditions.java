@@ -12,6 +12,7 @@ import java.util.Set;
  *
  * @param causes for each condition, the conditions that would explain it
  * @param missing the firing alerts that have no signal although their resource exists, and what that means
+ * @param endReasons why firing alerts have no signal although their condition may not have ended
  * @param partial the conditions that hold in part, whether or not they reach their threshold
  * @param clusterLabels the declared labels of each cluster, by ID
  */
@@ -19,6 +20,7 @@ public record Conditions(
         List<Signal> signals,
         Map<AlertKey, Set<AlertKey>> causes,
         Map<AlertKey, MissingSignal> missing,
+        Map<AlertKey, String> endReasons,
         Set<AlertKey> partial,
         Map<String, Map<String, String>> clusterLabels) {
 

@@ -11,7 +11,8 @@ interface AlertSender {
     /**
      * Makes one attempt to bring the receiver up to date. Called at least every 30 seconds, also without changes.
      *
-     * @param changes the alerts that fired or resolved since the last success, in order; an alert may do both
+     * @param changes the alerts that fired or resolved since the last success, in order; an alert may do both.
+     *     Reminders follow them
      * @param firing all alerts that the receiver should consider firing
      * @return whether a request was sent
      * @throws IOException if the receiver did not accept the request; the message contains no secret

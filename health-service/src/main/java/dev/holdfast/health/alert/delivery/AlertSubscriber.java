@@ -16,6 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,9 @@ public final class AlertSubscriber implements Subscriber {
     private final String receiverName;
     private @Nullable AlertSender sender;
     private Optional<Delivered> delivered = Optional.empty();
+
+    /** Reminders are due at fixed times after an alert's start, so a replica that takes over needs no record of them. */
+    private Optional<Instant> remindedUntil = Optional.empty();
 
     private AlertSubscriber(ClusterStateStore store, Receivers receivers, String receiverName) {
         this.store = store;
@@ -95,14 +100,25 @@ public final class AlertSubscriber implements Subscriber {
         AlertSender current = Objects.requireNonNullElseGet(sender, () -> receivers.newSender(receiverName));
         sender = current;
         List<Change> batch = backlog.changes().stream().limit(MAX_BATCH).toList();
-        List<Alert> changes =
-                batch.stream().map(Change::alert).filter(receiver::accepts).toList();
+        List<Alert> changes = new ArrayList<>(
+                batch.stream().map(Change::alert).filter(receiver::accepts).toList());
         List<Alert> firing = backlog.state().firing().stream()
                 .filter(alert -> alert.releasedAt().isPresent() && receiver.accepts(alert))
                 .toList();
+        Instant after = remindedUntil.orElse(now);
+        Set<Long> changed =
+                backlog.changes().stream().map(change -> change.alert().id()).collect(Collectors.toSet());
+        firing.stream()
+                .filter(alert -> receiver.isReminderDue(alert, after, now)
+                        && !changed.contains(alert.id())
+                        && backlog.state().silencesOf(alert.key()).isEmpty())
+                .sorted(Comparator.comparing(Alert::severity).reversed())
+                .limit(MAX_BATCH)
+                .forEach(changes::add);
         if (!receivers.deliver(receiverName, () -> current.send(changes, firing))) {
             return new Failed();
         }
+        remindedUntil = Optional.of(now);
         if (!batch.isEmpty()) {
             cursor.advance(batch.getLast().revision());
         }
@@ -122,6 +138,7 @@ public final class AlertSubscriber implements Subscriber {
     public void release() {
         sender = null;
         receivers.release(receiverName);
+        remindedUntil = Optional.empty();
         delivered = Optional.empty();
     }
 

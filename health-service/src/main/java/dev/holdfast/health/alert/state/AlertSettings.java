@@ -8,6 +8,8 @@ import dev.holdfast.model.id.DnsLabel;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,15 +50,29 @@ public record AlertSettings(
      * @param secret for a webhook, the key, of at least 8 characters, for the HMAC-SHA256 of the body in
      *     {@code X-Holdfast-Signature: sha256=...}; without it, requests are unsigned
      * @param minSeverity the lowest severity that is delivered
+     * @param repeatInterval how often a webhook or Slack is reminded of a firing alert that is neither acknowledged nor
+     *     silenced; 0 for never. Alertmanager has a setting of its own
      */
     public record Receiver(
             @NotNull ReceiverType type,
             @NotNull URI url,
             Optional<String> secret,
-            @DefaultValue("warning") Severity minSeverity) {
+            @DefaultValue("warning") Severity minSeverity,
+            @DefaultValue("4h") Duration repeatInterval) {
 
         public boolean accepts(Alert alert) {
             return alert.severity().compareTo(minSeverity) >= 0;
+        }
+
+        /** Returns whether a reminder of the alert has become due after the first time, and not after the second. */
+        public boolean isReminderDue(Alert alert, Instant after, Instant now) {
+            return type != ReceiverType.ALERTMANAGER
+                    && repeatInterval.isPositive()
+                    && alert.acknowledgement().isEmpty()
+                    && Duration.between(alert.startedAt(), now).dividedBy(repeatInterval)
+                            > Math.max(
+                                    0,
+                                    Duration.between(alert.startedAt(), after).dividedBy(repeatInterval));
         }
 
         @Override
@@ -76,6 +92,10 @@ public record AlertSettings(
                 throw new IllegalArgumentException(prefix + ".type must be alertmanager, webhook or slack");
             }
             requireHttpUrl(prefix + ".url", receiver.url());
+            if (!receiver.repeatInterval().isZero() && receiver.repeatInterval().toMinutes() < 1) {
+                throw new IllegalArgumentException(
+                        prefix + ".repeat-interval must be 0 or at least 1m (got " + receiver.repeatInterval() + ")");
+            }
             if (receiver.secret()
                     .filter(secret -> secret.length() < MIN_SECRET_LENGTH)
                     .isPresent()) {

@@ -238,15 +238,16 @@ final class ParameterApplier {
 
     /**
      * Returns the status of the parameters. Queries the server after a restart or a configuration change, and at
-     * intervals if any are declared.
+     * intervals.
      */
     NodeParameters parameterStatus(Optional<ServerObservation> observed) throws PostgresException {
         StoredParameters stored = local.parameters().load();
         if (observed.isEmpty()) {
-            return new NodeParameters(stored.digest(), stored.rejected(), List.of(), Map.of(), List.of(), List.of());
+            return new NodeParameters(
+                    stored.digest(), stored.rejected(), List.of(), Map.of(), List.of(), List.of(), List.of());
         }
-        String interval = stored.desired().isEmpty() ? "" : overrideInterval();
-        String key = observed.get().startedAt() + " " + stored.digest() + " " + stored.rejected() + " " + interval;
+        String key =
+                observed.get().startedAt() + " " + stored.digest() + " " + stored.rejected() + " " + overrideInterval();
         CachedStatus current = cached.orElse(null);
         if (current == null || !current.key().equals(key)) {
             current = new CachedStatus(
@@ -267,6 +268,7 @@ final class ParameterApplier {
     private static NodeParameters queryStatus(Connection connection, StoredParameters stored, Set<String> managedNames)
             throws SQLException {
         List<String> pending = new ArrayList<>();
+        List<String> undeclared = new ArrayList<>();
         Map<String, Long> hotStandbyLimits = new HashMap<>();
         String limitNames = ServerParameters.HOT_STANDBY_LIMITS.stream()
                 .map(name -> "'" + name + "'")
@@ -277,8 +279,8 @@ final class ParameterApplier {
                 ResultSet row = statement.executeQuery()) {
             while (row.next()) {
                 String name = row.getString("name");
-                if (row.getBoolean("pending_restart") && managedNames.contains(name)) {
-                    pending.add(name);
+                if (row.getBoolean("pending_restart")) {
+                    (managedNames.contains(name) ? pending : undeclared).add(name);
                 }
                 if (ServerParameters.HOT_STANDBY_LIMITS.contains(name)) {
                     hotStandbyLimits.put(name, row.getLong("setting"));
@@ -300,6 +302,12 @@ final class ParameterApplier {
             }
         }
         return new NodeParameters(
-                stored.digest(), stored.rejected(), pending, hotStandbyLimits, overridden, overriddenInSessions);
+                stored.digest(),
+                stored.rejected(),
+                pending,
+                hotStandbyLimits,
+                overridden,
+                overriddenInSessions,
+                undeclared);
     }
 }

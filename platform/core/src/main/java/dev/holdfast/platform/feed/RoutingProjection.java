@@ -198,19 +198,15 @@ public final class RoutingProjection {
         ClusterSpares spares =
                 stored.spares().orElse(ClusterSpares.none(stored.cluster().id()));
         List<NodeId> ready = stored.nodes().stream()
-                .filter(node -> stored.isInactiveSpare(node)
-                        && !stored.isInDisabledRegion(node)
-                        && node.takesTraffic(settings, stored.healthOf(node.id())))
+                .filter(stored::isFallbackSpare)
                 .sorted(Comparator.comparing((Node node) -> spares.isFailing(node.id()))
                         .thenComparing(node -> node.failover().priority(), Comparator.reverseOrder())
                         .thenComparing(Node::id))
                 .map(Node::id)
                 .toList();
-        // A spare with webhooks cannot serve until it has been promoted.
-        boolean mayFallBack = settings.webhooks().isEmpty() && spares.paused().isEmpty();
         return Optional.of(new SpareRouting(
                 spares.active().stream().map(ClusterSpares.Activation::spare).collect(Collectors.toSet()),
-                mayFallBack ? ready : List.of(),
+                ready,
                 spares.failing().stream().map(ClusterSpares.FailingNode::node).collect(Collectors.toSet())));
     }
 

@@ -11,7 +11,7 @@ public enum ServiceId {
     GATEWAYS;
 
     /** Returns the key under {@code holdfast.services}, which is also the Spring Cloud service ID. */
-    String key() {
+    public String key() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -6,10 +6,7 @@ import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.ClockApi;
 import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.backup.BackupAgentApi;
-import dev.holdfast.api.gateway.GatewayNodesApi;
-import dev.holdfast.api.gateway.GatewayTrafficApi;
-import dev.holdfast.api.gateway.RegionTrafficApi;
-import dev.holdfast.api.gateway.RequestOutcomesApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.upgrade.UpgradeAgentApi;
 import dev.holdfast.api.version.ProcessView;
@@ -39,10 +36,7 @@ public final class HttpClients {
 
     /** The interfaces that gateways and agents serve. */
     private static final Map<Class<?>, Scope> AUDIENCES = Map.ofEntries(
-            Map.entry(GatewayNodesApi.class, Scope.GATEWAY_STATS),
-            Map.entry(GatewayTrafficApi.class, Scope.GATEWAY_STATS),
-            Map.entry(RegionTrafficApi.class, Scope.GATEWAY_STATS),
-            Map.entry(RequestOutcomesApi.class, Scope.GATEWAY_STATS),
+            Map.entry(GatewayApi.class, Scope.GATEWAY_STATS),
             Map.entry(AgentApi.class, Scope.NODE_CONTROL),
             Map.entry(AgentStreamApi.class, Scope.NODE_CONTROL),
             Map.entry(BackupAgentApi.class, Scope.NODE_CONTROL),

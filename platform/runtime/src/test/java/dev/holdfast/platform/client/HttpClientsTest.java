@@ -9,9 +9,7 @@ import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
-import dev.holdfast.api.gateway.GatewayNodesApi;
-import dev.holdfast.api.gateway.GatewayTrafficApi;
-import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.replication.PrimariesApi;
 import dev.holdfast.api.replication.ReplicationApi;
@@ -39,9 +37,7 @@ class HttpClientsTest {
                 Arguments.of(NodeProbeApi.class, Scope.SERVICE),
                 Arguments.of(PrimariesApi.class, Scope.SERVICE),
                 Arguments.of(ReplicationApi.class, Scope.SERVICE),
-                Arguments.of(GatewayNodesApi.class, Scope.GATEWAY_STATS),
-                Arguments.of(GatewayTrafficApi.class, Scope.GATEWAY_STATS),
-                Arguments.of(RegionTrafficApi.class, Scope.GATEWAY_STATS),
+                Arguments.of(GatewayApi.class, Scope.GATEWAY_STATS),
                 Arguments.of(AgentApi.class, Scope.NODE_CONTROL),
                 Arguments.of(AgentStreamApi.class, Scope.NODE_CONTROL),
                 Arguments.of(HostApi.class, Scope.HOST_CONTROL));

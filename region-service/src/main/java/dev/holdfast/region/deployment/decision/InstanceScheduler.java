@@ -44,10 +44,11 @@ final class InstanceScheduler {
     }
 
     /**
-     * Allocates a port in the region. Prefers the zone with the fewest instances of the application, then the host with
-     * the fewest of them, then the least loaded host. Returns empty if no host has capacity and a free port.
+     * Allocates a port in the region. Prefers the hosts that can start instances, then the zone with the fewest
+     * instances of the application, then the host with the fewest of them, then the least loaded host. Returns empty
+     * if no host has capacity and a free port.
      */
-    Optional<Assignment> assign(ClusterId application, RegionId region) {
+    Optional<Assignment> assign(ClusterId application, RegionId region, Set<HostId> failingHosts) {
         Map<HostId, Long> perHost = countBy(allocations, PortAllocation::host);
         List<PortAllocation> own = allocations.stream()
                 .filter(port -> port.application().equals(application))
@@ -58,7 +59,8 @@ final class InstanceScheduler {
                 port -> Objects.requireNonNull(zones.get(port.host())));
         Optional<Assignment> assignment = hosts.stream()
                 .filter(host -> host.region().equals(region) && perHost.getOrDefault(host.id(), 0L) < host.capacity())
-                .sorted(Comparator.comparing((Host host) -> ownPerZone.getOrDefault(host.zone(), 0L))
+                .sorted(Comparator.comparing((Host host) -> failingHosts.contains(host.id()))
+                        .thenComparing(host -> ownPerZone.getOrDefault(host.zone(), 0L))
                         .thenComparing(host -> ownPerHost.getOrDefault(host.id(), 0L))
                         .thenComparing(host -> perHost.getOrDefault(host.id(), 0L)))
                 .flatMap(host -> findFreePort(host).stream().mapToObj(port -> new Assignment(host, port)))
@@ -66,6 +68,16 @@ final class InstanceScheduler {
         assignment.ifPresent(
                 chosen -> allocations.add(new PortAllocation(chosen.host().id(), chosen.port(), application)));
         return assignment;
+    }
+
+    /** Returns whether the region has a free port on a host that is not known to fail. */
+    boolean hasWorkingHost(RegionId region, Set<HostId> failingHosts) {
+        Map<HostId, Long> perHost = countBy(allocations, PortAllocation::host);
+        return hosts.stream()
+                .anyMatch(host -> host.region().equals(region)
+                        && !failingHosts.contains(host.id())
+                        && perHost.getOrDefault(host.id(), 0L) < host.capacity()
+                        && findFreePort(host).isPresent());
     }
 
     private OptionalInt findFreePort(Host host) {

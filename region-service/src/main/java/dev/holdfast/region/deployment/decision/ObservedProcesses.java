@@ -15,14 +15,19 @@ import java.util.Set;
  * @param failures why an instance or pod has no process, such as a failed download
  * @param ports who holds the port of each instance on a host
  * @param occupiedPorts the ports of each host that other processes are known to hold
+ * @param unstartable the host of each instance that could recently not be started, also if it has been removed since
+ * @param failingHosts those of the hosts that are at fault, because another one runs the release
  */
 public record ObservedProcesses(
         Map<NodeId, RunningProcess> running,
         Map<NodeId, String> failures,
         Map<NodeId, PortState> ports,
-        Map<HostId, Set<Integer>> occupiedPorts) {
+        Map<HostId, Set<Integer>> occupiedPorts,
+        Map<NodeId, HostId> unstartable,
+        Set<HostId> failingHosts) {
 
-    public static final ObservedProcesses NONE = new ObservedProcesses(Map.of(), Map.of(), Map.of(), Map.of());
+    public static final ObservedProcesses NONE =
+            new ObservedProcesses(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
     /**
      * The current process of an instance or pod.
@@ -37,6 +42,8 @@ public record ObservedProcesses(
         failures = Map.copyOf(failures);
         ports = Map.copyOf(ports);
         occupiedPorts = Map.copyOf(occupiedPorts);
+        unstartable = Map.copyOf(unstartable);
+        failingHosts = Set.copyOf(failingHosts);
     }
 
     /** Returns whether the instance's own process listens on its port. Without a report, it does if it ever did. */

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Compares the errors, latency and restarts of a new release with those of the previous one, for every strategy.
+ * Compares the errors, 4xx responses, latency and restarts of a new release with those of the previous one, for every strategy.
  *
  * <p>A release fails as soon as one signal exceeds its limit by more than chance explains. It passes only if enough
  * evidence shows that every signal is within its limit. Everything in between is inconclusive
@@ -41,6 +41,9 @@ final class ReleaseAnalysis {
 
     /** A release with this error rate does not pass, even if the previous release is no better. */
     private static final double MAX_PASSING_ERROR_RATE = 0.5;
+
+    /** The share of 4xx responses also changes with the clients, such as a crawler, so it may rise by at least this much. */
+    private static final double MIN_CLIENT_ERROR_TOLERANCE = 0.2;
 
     /** A smaller increase does not justify a rollback, whatever the ratio. */
     private static final Duration MIN_LATENCY_INCREASE = Duration.ofMillis(50);
@@ -91,14 +94,17 @@ final class ReleaseAnalysis {
 
     private AnalysisReport evaluate() {
         boolean requiresTraffic = limits.requiresTrafficIn(region.id());
-        Optional<String> failure =
-                restartFailure().or(this::errorFailure).or(() -> firstOfQuantiles(this::latencyFailure));
+        Optional<String> failure = restartFailure()
+                .or(this::errorFailure)
+                .or(this::clientErrorFailure)
+                .or(() -> firstOfQuantiles(this::latencyFailure));
         if (failure.isPresent()) {
             return report(Result.FAILED, failure.get());
         }
         Optional<String> missingTraffic = missingResponses()
                 .map(missing -> region.evidence().startFailure().orElse(missing))
                 .or(this::uncertainErrorRate)
+                .or(this::uncertainClientErrorRate)
                 .or(() -> firstOfQuantiles(this::uncertainLatency));
         return uncertainRestarts()
                 .or(this::mostlyErrors)
@@ -124,6 +130,7 @@ final class ReleaseAnalysis {
         return new Signals(
                 release.total().requests(),
                 release.total().errors(),
+                Optional.of(release.total().clientErrors()),
                 Quantile.MEDIAN.of(latency),
                 Quantile.P95.of(latency),
                 release.restarts());
@@ -185,6 +192,42 @@ final class ReleaseAnalysis {
                 ? Optional.empty()
                 : Optional.of("%d of %d requests failed or were abandoned; more are needed to show a rate below %s"
                         .formatted(errors.count(), errors.sampleSize(), percent(limit)));
+    }
+
+    /** Clients cause 4xx responses of both releases alike, so only a difference between them is a defect. */
+    private Optional<String> clientErrorFailure() {
+        double before = Stream.concat(Stream.of(errorBaseline, previous.recent()), previous.intervals().stream())
+                .filter(stats -> stats.equals(errorBaseline) || stats.clientErrors() >= MIN_OCCURRENCES)
+                .mapToDouble(stats -> stats.clientErrorRate().upperBound(MARGIN_DEVIATIONS))
+                .max()
+                .orElseThrow();
+        double limit = before + clientErrorTolerance();
+        // A burst, such as that of a scanner, shows nothing unless the previous release would have received it too.
+        boolean isComparable = 2 * previous.recent().requests() >= recent.requests()
+                || (current.total().requests() >= limits.minRequests()
+                        && current.total().clientErrorRate().value() > limit);
+        return exceeding(ReleaseStats::clientErrorRate, limit)
+                .filter(_ -> isComparable)
+                .map(stats -> "%d of %d responses had a 4xx status (%s, compared with %s for the previous release)"
+                        .formatted(
+                                stats.clientErrors(),
+                                stats.requests(),
+                                percent(stats.clientErrorRate().value()),
+                                percent(errorBaseline.clientErrorRate().value())));
+    }
+
+    private Optional<String> uncertainClientErrorRate() {
+        double rate = current.total().clientErrorRate().value();
+        double before = errorBaseline.clientErrorRate().value();
+        return hasNoWorkingPredecessor() || rate <= before + clientErrorTolerance()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s of its responses had a 4xx status; more are needed to compare it with the previous release"
+                                .formatted(percent(rate)));
+    }
+
+    private double clientErrorTolerance() {
+        return Math.max(MIN_CLIENT_ERROR_TOLERANCE, errorTolerance());
     }
 
     private Optional<String> mostlyErrors() {

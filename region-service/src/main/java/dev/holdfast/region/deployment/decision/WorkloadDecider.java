@@ -27,9 +27,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -193,9 +195,8 @@ public final class WorkloadDecider {
 
     /** A pod that has never been ready may have no node, so the release is identified by the prefix of the name. */
     private Optional<String> startFailure(RegionId region, long release) {
-        String prefix = snapshot.cluster() + "-" + release + "-";
         return snapshot.observed().processes().failures().entrySet().stream()
-                .filter(failure -> failure.getKey().value().startsWith(prefix))
+                .filter(failure -> isOfRelease(failure.getKey(), release))
                 .filter(failure -> Stream.ofNullable(nodes.get(failure.getKey()))
                         .allMatch(node -> node.region().equals(region)))
                 .min(Map.Entry.comparingByKey())
@@ -211,7 +212,10 @@ public final class WorkloadDecider {
         boolean lost = !nodes.containsKey(instance.node())
                 || snapshot.observed().processes().hasPortConflict(instance)
                 || snapshot.observed().lostHosts().contains(instance.host())
-                || snapshot.observed().stoppedInstances().contains(instance.node());
+                || snapshot.observed().stoppedInstances().contains(instance.node())
+                // If no host can start it, the release is at fault, and moving it would only hide the reason.
+                || (snapshot.observed().processes().unstartable().containsKey(instance.node())
+                        && newScheduler().hasWorkingHost(instance.region(), failingHosts(instance.release())));
         return lost ? Condition.LOST : Condition.UNREADY;
     }
 
@@ -336,17 +340,36 @@ public final class WorkloadDecider {
         }
     }
 
-    private void createInstances(
-            Map<RegionId, Map<Long, Integer>> desired,
-            DeployedApplication deployed,
-            Function<Long, NodeId> idGenerator) {
+    private InstanceScheduler newScheduler() {
         List<Host> reachableHosts = snapshot.hosts().stream()
                 .filter(host -> !snapshot.observed().lostHosts().contains(host.id()))
                 .toList();
         List<Instance> all = new ArrayList<>(snapshot.instances());
         all.addAll(snapshot.others());
-        InstanceScheduler scheduler = new InstanceScheduler(
+        return new InstanceScheduler(
                 reachableHosts, all, snapshot.observed().processes().occupiedPorts());
+    }
+
+    /** Returns the hosts that are at fault, and those that could not start this release. */
+    private Set<HostId> failingHosts(long release) {
+        Set<HostId> hosts = new HashSet<>(snapshot.observed().processes().failingHosts());
+        snapshot.observed().processes().unstartable().forEach((instance, host) -> {
+            if (isOfRelease(instance, release)) {
+                hosts.add(host);
+            }
+        });
+        return hosts;
+    }
+
+    private boolean isOfRelease(NodeId instance, long release) {
+        return instance.value().startsWith(snapshot.cluster() + "-" + release + "-");
+    }
+
+    private void createInstances(
+            Map<RegionId, Map<Long, Integer>> desired,
+            DeployedApplication deployed,
+            Function<Long, NodeId> idGenerator) {
+        InstanceScheduler scheduler = newScheduler();
         new TreeMap<>(desired)
                 .forEach((region, counts) -> new TreeMap<>(counts).forEach((release, count) -> {
                     if (deployed.runsOnKubernetes(release)) {
@@ -354,7 +377,8 @@ public final class WorkloadDecider {
                         return;
                     }
                     for (int i = 0; i < count; i++) {
-                        Optional<Assignment> assignment = scheduler.assign(snapshot.cluster(), region);
+                        Optional<Assignment> assignment =
+                                scheduler.assign(snapshot.cluster(), region, failingHosts(release));
                         if (assignment.isEmpty()) {
                             unschedulable.merge(region, 1, Integer::sum);
                         } else {

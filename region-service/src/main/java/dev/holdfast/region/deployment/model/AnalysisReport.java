@@ -34,6 +34,7 @@ public record AnalysisReport(
      *
      * @param requests number of requests that gateways sent to it
      * @param errors number of those requests with a server error or without a response
+     * @param clientErrors number of those requests with a 4xx status. Absent in reports of version 0.1.
      * @param medianLatency median response time, excluding errors. Absent if there were no such responses.
      * @param p95Latency 95th percentile of the response time, excluding errors. Absent if there were no such responses.
      * @param restarts number of times that its instances exited or hung
@@ -41,6 +42,7 @@ public record AnalysisReport(
     public record Signals(
             long requests,
             long errors,
+            Optional<Long> clientErrors,
             Optional<Duration> medianLatency,
             Optional<Duration> p95Latency,
             int restarts) {}

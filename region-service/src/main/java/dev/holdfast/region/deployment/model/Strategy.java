@@ -75,7 +75,8 @@ public record Strategy(
      * The thresholds at which a release is considered worse than the previous one. The analysis covers everything that
      * was observed in a region since the deployment started.
      *
-     * @param maxErrorPercent allowed increase of the error rate, in percentage points. Defaults to {@code 5}.
+     * @param maxErrorPercent allowed increase of the error rate, in percentage points. The share of 4xx
+     *     responses may increase by as much, but at least by 20 points. Defaults to {@code 5}.
      * @param maxSlowdown allowed ratio of the median response times, and of their 95th percentiles. Increases of up to
      *     50 ms always pass. Defaults to {@code 2}.
      * @param maxRestarts allowed number of restarts of all new instances in a region. Defaults to {@code 0}.

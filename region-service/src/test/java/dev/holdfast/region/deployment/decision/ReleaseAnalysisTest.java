@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,7 +22,7 @@ class ReleaseAnalysisTest {
     private static ReleaseEvidence.Observed observed(long responses, long abandoned) {
         int second = LatencyHistogram.bucketOf(Duration.ofSeconds(1).toNanos());
         LatencyHistogram latency = LatencyHistogram.of(bucket -> bucket == second ? responses + abandoned : 0);
-        ReleaseStats stats = new ReleaseStats(responses, 0, latency, latency);
+        ReleaseStats stats = new ReleaseStats(responses, 0, 0, latency, latency);
         return new ReleaseEvidence.Observed(stats, List.of(stats), 0);
     }
 
@@ -29,6 +30,50 @@ class ReleaseAnalysisTest {
     @CsvSource({"0, 1000, 0, INCONCLUSIVE", "600, 400, 0, INCONCLUSIVE", "900, 100, 100, PASSED", "1000, 0, 0, PASSED"})
     void abandonedRequestsAreNoSuccess(
             long responses, long abandoned, long abandonedBefore, AnalysisReport.Result result) {
+        assertThat(evaluate(observed(responses, abandoned), observed(900, abandonedBefore)))
+                .isEqualTo(result);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, 100, 900, 0, FAILED",
+        "10, 10, 900, 9, FAILED",
+        "500, 250, 900, 90, FAILED",
+        "100, 100, 900, 900, PASSED",
+        "500, 200, 900, 330, PASSED",
+        "500, 75, 900, 0, PASSED",
+        "100, 25, 900, 0, INCONCLUSIVE"
+    })
+    void comparesTheShareOfClientErrors(
+            long responses, long rejected, long responsesBefore, long rejectedBefore, AnalysisReport.Result result) {
+        assertThat(evaluate(withClientErrors(responses, rejected), withClientErrors(responsesBefore, rejectedBefore)))
+                .isEqualTo(result);
+    }
+
+    @Test
+    void ignoresABurstOfClientErrorsThatOnlyTheNewReleaseCouldReceive() {
+        ReleaseStats burst = withClientErrors(8, 8).total();
+        var current = new ReleaseEvidence.Observed(withClientErrors(500, 8).total(), List.of(burst), 0);
+        var previous = new ReleaseEvidence.Observed(withClientErrors(900, 0).total(), List.of(), 0);
+
+        assertThat(evaluate(current, previous)).isEqualTo(AnalysisReport.Result.PASSED);
+    }
+
+    @Test
+    void acceptsTheClientErrorsOfAFixForAReleaseThatFailsEveryRequest() {
+        ReleaseStats broken = new ReleaseStats(900, 900, 0, LatencyHistogram.EMPTY, LatencyHistogram.EMPTY);
+
+        assertThat(evaluate(withClientErrors(500, 200), new ReleaseEvidence.Observed(broken, List.of(broken), 0)))
+                .isEqualTo(AnalysisReport.Result.PASSED);
+    }
+
+    private static ReleaseEvidence.Observed withClientErrors(long responses, long rejected) {
+        LatencyHistogram latency = observed(responses, 0).total().latency();
+        ReleaseStats stats = new ReleaseStats(responses, 0, rejected, latency, latency);
+        return new ReleaseEvidence.Observed(stats, List.of(stats), 0);
+    }
+
+    private static AnalysisReport.Result evaluate(ReleaseEvidence.Observed current, ReleaseEvidence.Observed previous) {
         RegionRolloutSnapshot region = new RegionRolloutSnapshot(
                 new RegionId("eu"),
                 Instant.EPOCH,
@@ -39,13 +84,8 @@ class ReleaseAnalysisTest {
                 List.of(),
                 false,
                 false,
-                new ReleaseEvidence(
-                        observed(responses, abandoned),
-                        observed(900, abandonedBefore),
-                        ReleaseStats.EMPTY,
-                        true,
-                        Set.of()));
+                new ReleaseEvidence(current, previous, ReleaseStats.EMPTY, true, Set.of()));
 
-        assertThat(ReleaseAnalysis.evaluate(region).result()).isEqualTo(result);
+        return ReleaseAnalysis.evaluate(region).result();
     }
 }

@@ -1,11 +1,10 @@
 package dev.holdfast.region.load;
 
 import dev.holdfast.api.RegionMatrixView.Link;
-import dev.holdfast.api.gateway.GatewayTrafficView;
-import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.region.load.TrafficRates.Coverage;
 import java.time.Duration;
 import java.util.Comparator;
@@ -16,48 +15,35 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.web.client.RestClientException;
 
-/** Polls all gateways for their traffic counters by cluster and region. Never blocks the caller. */
-public final class RegionTrafficPoller {
-
-    private static final Logger log = LoggerFactory.getLogger(RegionTrafficPoller.class);
+/** The recent traffic of all gateways by cluster and region. Never blocks the caller. */
+public final class RegionTraffic {
 
     /** Two polls in a row may fail before the rates become unknown. */
     static final Duration IDLE_INTERVAL = Duration.ofSeconds(3);
 
-    private final Supplier<Map<String, RegionTrafficApi>> gateways;
-    private final boolean gatewaysExpected;
-    private final Executor executor;
+    private final TrafficClient client;
+    private final TrafficClient.Poll poll;
     private final LongSupplier nanoClock;
     private final Map<String, TrafficSamples> samples = new ConcurrentHashMap<>();
-    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param gateways supplies the current gateways by address
-     * @param gatewaysExpected whether an empty map means unknown traffic; false for an installation without gateways
-     */
-    public RegionTrafficPoller(
-            Supplier<Map<String, RegionTrafficApi>> gateways,
-            boolean gatewaysExpected,
-            Executor executor,
-            LongSupplier nanoClock) {
-        this.gateways = gateways;
-        this.gatewaysExpected = gatewaysExpected;
-        this.executor = executor;
+    public RegionTraffic(TrafficClient client, LongSupplier nanoClock) {
+        this.client = client;
         this.nanoClock = nanoClock;
+        this.poll = client.newPoll(GatewayApi::traffic, (gateway, report) -> {
+            TrafficSamples history = samples.get(gateway);
+            if (history != null && report.isPresent()) {
+                history.add(nanoClock.getAsLong(), report.get());
+            }
+        });
     }
 
     /** Like {@link #poll}, but at most every three seconds while it is known that no gateway forwards any request. */
     public void pollUnlessIdle() {
         long now = nanoClock.getAsLong();
-        if (!samples.keySet().equals(gateways.get().keySet())
+        if (!samples.keySet().equals(client.gateways())
                 || !samples.values().stream().allMatch(gateway -> gateway.wasIdleWithin(IDLE_INTERVAL, now))) {
             poll();
         }
@@ -65,29 +51,14 @@ public final class RegionTrafficPoller {
 
     /** Polls every gateway that has no request in flight. */
     public void poll() {
-        Map<String, RegionTrafficApi> current = gateways.get();
+        Set<String> current = client.gateways();
         long now = nanoClock.getAsLong();
         // A removed gateway counts for one more window, until the rates of the others include its share.
         samples.entrySet()
-                .removeIf(entry -> !current.containsKey(entry.getKey())
-                        && !entry.getValue().hasRates(now));
-        current.forEach((address, gateway) -> {
-            TrafficSamples history = samples.computeIfAbsent(address, _ -> new TrafficSamples(now));
-            if (inFlight.add(address)) {
-                executor.execute(() -> poll(address, gateway, history));
-            }
-        });
-    }
-
-    private void poll(String address, RegionTrafficApi gateway, TrafficSamples history) {
-        try {
-            GatewayTrafficView report = gateway.traffic();
-            history.add(nanoClock.getAsLong(), report);
-        } catch (RestClientException e) {
-            log.debug("failed to poll traffic from gateway {}: {}", address, CallFailures.describe(e));
-        } finally {
-            inFlight.remove(address);
-        }
+                .removeIf(entry ->
+                        !current.contains(entry.getKey()) && !entry.getValue().hasRates(now));
+        current.forEach(address -> samples.computeIfAbsent(address, _ -> new TrafficSamples(now)));
+        poll.start();
     }
 
     /** Returns the links from regional gateways to other regions, sorted by source and target. */
@@ -104,7 +75,7 @@ public final class RegionTrafficPoller {
                                 .forEach(distance -> links.merge(
                                         new RegionPair(from, distance.region()),
                                         new Link(from, distance.region(), distance.latency(), distance.lossPercent()),
-                                        RegionTrafficPoller::mergeLinks))));
+                                        RegionTraffic::mergeLinks))));
         return List.copyOf(links.values());
     }
 
@@ -135,8 +106,8 @@ public final class RegionTrafficPoller {
     }
 
     private Coverage coverage(long now) {
-        Set<String> current = gateways.get().keySet();
-        if (current.isEmpty() && gatewaysExpected) {
+        Set<String> current = client.gateways();
+        if (client.areGatewaysUnknown()) {
             return Coverage.INCOMPLETE;
         }
         List<TrafficSamples> listed = samples.entrySet().stream()

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.holdfast.api.RegionMatrixView;
+import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.api.gateway.GatewayTrafficView;
-import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.store.FakeGateway;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.client.ResourceAccessException;
 
-class RegionTrafficPollerTest {
+class RegionTrafficTest {
 
     private static final ClusterId SHOP = new ClusterId("shop");
     private static final RegionId EU = new RegionId("eu");
@@ -25,14 +26,14 @@ class RegionTrafficPollerTest {
 
     private final Map<String, GatewayTrafficView> reports = new HashMap<>();
     private long seconds;
-    private Map<String, RegionTrafficApi> gateways =
+    private Map<String, GatewayApi> gateways =
             Map.of("one", gateway("one"), "two", gateway("two"), "global", gateway("global"));
-    private final RegionTrafficPoller poller =
-            new RegionTrafficPoller(() -> gateways, true, Runnable::run, () -> seconds * 1_000_000_000);
+    private final RegionTraffic poller =
+            new RegionTraffic(FakeGateway.clientOf(() -> gateways), () -> seconds * 1_000_000_000);
 
-    private RegionTrafficApi gateway(String name) {
-        return () -> Optional.ofNullable(reports.get(name))
-                .orElseThrow(() -> new ResourceAccessException(name + " is unreachable"));
+    private GatewayApi gateway(String name) {
+        return FakeGateway.ofTraffic(() -> Optional.ofNullable(reports.get(name))
+                .orElseThrow(() -> new ResourceAccessException(name + " is unreachable")));
     }
 
     private void report(String gateway, long responses, long errors) {
@@ -97,10 +98,10 @@ class RegionTrafficPollerTest {
     @Test
     void pollsIdleGatewaysRarelyUntilOneForwardsARequest() {
         List<Long> polledAt = new ArrayList<>();
-        gateways = Map.of("one", () -> {
+        gateways = Map.of("one", FakeGateway.ofTraffic(() -> {
             polledAt.add(seconds);
             return gateway("one").traffic();
-        });
+        }));
         for (; seconds < 10; seconds++) {
             report("one", seconds < 6 ? 1 : seconds, 0);
             poller.pollUnlessIdle();

@@ -1,0 +1,303 @@
+package dev.holdfast.gateway.ejection;
+
+import dev.holdfast.model.id.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the nodes that respond to no request while their peers do, among nodes that receive the same kinds of requests.
+ *
+ * <p>A run is the requests that a node has received since its last response. The node has stalled if its run is too long
+ * to be chance, and a peer has quickly served a request that was sent later. How long a run can be by chance is learned
+ * from those that ended with a quick response. See docs/adr/0077-route-on-gateway-evidence.md.
+ *
+ * <p>All times are nanoseconds on the monotonic clock. Thread-safe.
+ */
+public final class StallDetector {
+
+    /** Longer than ordinary garbage collection and scheduling pauses. */
+    private static final long MIN_WAIT = Duration.ofMillis(250).toNanos();
+
+    /** A node that is merely slower than its peers may take this long, once it has shown or was refused that time. */
+    private static final long MAX_PATIENCE = 9 * MIN_WAIT;
+
+    /** A request is overdue when it has waited this many times as long as one that was served. */
+    private static final int SLOWDOWN = 4;
+
+    /** Requests that are closer together can have one cause, such as a page that loads several reports. */
+    private static final long SPACING = Duration.ofMillis(100).toNanos();
+
+    /** With fewer, a long poll and the one that follows it would suffice. */
+    private static final int MIN_RUN = 3;
+
+    /** The required run is this many times as long as the longest one of a working node. */
+    private static final int RUN_MARGIN = 4;
+
+    private static final long RUN_MEMORY = Duration.ofMinutes(10).toNanos();
+
+    /** For this long after a stall, the likely cause of an overdue request is another stalled node. */
+    private static final long STALL_MEMORY = Duration.ofSeconds(10).toNanos();
+
+    private static final long CHECK_INTERVAL = Duration.ofMillis(25).toNanos();
+
+    /**
+     * The result of a check.
+     *
+     * @param stalled the nodes that have just been found stalled
+     * @param allSilent whether no node responds, so that there is no peer to compare with
+     * @param failedRequests abandoned requests that have turned out to be failures
+     * @param waited how long ago the first of them was sent
+     */
+    public record Findings(List<NodeId> stalled, boolean allSilent, int failedRequests, long waited) {
+
+        public static final Findings NONE = new Findings(List.of(), false, 0, 0);
+    }
+
+    /** Guarded by itself. */
+    private static final class Run {
+
+        /** Counts only the requests that are independent of the previous one, up to the required number. */
+        private int length;
+
+        private int requests;
+        private long firstAt;
+        private long lastAt;
+        private long lastKey;
+
+        /** The most requests that another node has left unanswered in a row during this run, before it responded. */
+        private int longestPeerRun;
+
+        /** Requests whose clients have left, and that may have been long polls. */
+        private int abandoned;
+
+        /** Whether abandoned requests have been counted as failures, so that the run is not chance. */
+        private boolean hasFailed;
+
+        /** The least wait for this node. It outlasts the run. */
+        private long patience;
+
+        synchronized void add(long key, long now, int limit) {
+            if (length == 0) {
+                firstAt = now;
+                requests = 0;
+                longestPeerRun = 0;
+                hasFailed = false;
+            }
+            requests++;
+            if (length == 0 || (length < limit && now - lastAt >= SPACING && (key == 0 || key != lastKey))) {
+                length++;
+                lastAt = now;
+                lastKey = key;
+            }
+        }
+
+        synchronized void end() {
+            length = 0;
+            abandoned = 0;
+        }
+
+        /** Returns when the last of the required requests was sent. */
+        long decisiveAt(int required) {
+            return required == 1 ? firstAt : lastAt;
+        }
+
+        synchronized boolean isOverdue(int required, long deadline) {
+            return length >= required && deadline - decisiveAt(required) >= 0;
+        }
+
+        /** Slow requests on a busy node are soon followed by a response, so only their number gives them away. */
+        boolean exceedsPeers() {
+            return requests > RUN_MARGIN * longestPeerRun;
+        }
+    }
+
+    private record Observed(int length, long at) {}
+
+    private final Map<NodeId, Run> runs = new ConcurrentHashMap<>();
+
+    /** The requests to all nodes since the last response of any. */
+    private final Run clusterRun = new Run();
+
+    /** The longest run that a response has ended since the last check, without the request of that response. */
+    private final AtomicInteger recentPeerRun = new AtomicInteger();
+
+    private final AtomicLong nextCheck;
+    private final AtomicReference<@Nullable NodeId> trial = new AtomicReference<>();
+    private volatile Observed longestChanceRun;
+    private volatile long lastStallAt;
+
+    /** The most recently sent request that was served. One of two concurrent updates may be lost. */
+    private volatile long servedSentAt;
+
+    private volatile long servedWait;
+    private volatile @Nullable NodeId servedBy;
+
+    public StallDetector(long now) {
+        nextCheck = new AtomicLong(now);
+        longestChanceRun = new Observed(0, now);
+        lastStallAt = now - STALL_MEMORY;
+        servedSentAt = now;
+    }
+
+    /** @param key identifies the client of a request that is pinned to its node; otherwise 0 */
+    public void recordSent(NodeId node, long key, long now) {
+        int required = requiredRun(MIN_RUN, now);
+        Run run = runs.get(node);
+        (run != null ? run : runs.computeIfAbsent(node, _ -> new Run())).add(key, now, required);
+        clusterRun.add(0, now, required);
+    }
+
+    /** @param served false for a server error, which shows that its node responds, but not that others could */
+    public void recordResponse(NodeId node, long sentAt, long now, boolean served) {
+        Run run = runs.get(node);
+        if (run != null) {
+            synchronized (run) {
+                if (run.length > 0) {
+                    run.patience = Math.min(2 * (now - sentAt), MAX_PATIENCE);
+                    learnFrom(run, now - run.firstAt - overdueAfter(now - sentAt), now);
+                }
+                run.end();
+            }
+        }
+        clusterRun.end();
+        if (served && sentAt - servedSentAt >= 0) {
+            servedWait = now - sentAt;
+            servedBy = node;
+            servedSentAt = sentAt;
+        }
+    }
+
+    /** @param excess for how long the first request of the run has been overdue, compared with the one that ends it */
+    private void learnFrom(Run run, long excess, long now) {
+        if (run.requests - 1 > recentPeerRun.get()) {
+            recentPeerRun.accumulateAndGet(run.requests - 1, Math::max);
+        }
+        int overtaken = excess < 0 || run.hasFailed ? 0 : (int) Math.min(run.length, 1 + excess / SPACING);
+        if (overtaken > 0 && overtaken >= chanceRun(now)) {
+            longestChanceRun = new Observed(overtaken, now);
+        }
+    }
+
+    /** Records that a request has failed without a response, which other rules evaluate. */
+    public void recordEnded(NodeId node) {
+        Run run = runs.get(node);
+        if (run != null) {
+            synchronized (run) {
+                run.length = 0;
+            }
+        }
+    }
+
+    /** Records that a client has stopped waiting. A later {@link #check} reports it if the node proves to be at fault. */
+    public void recordAbandoned(NodeId node, long sentAt) {
+        Run run = runs.get(node);
+        if (run != null) {
+            synchronized (run) {
+                run.abandoned += run.length > 0 && sentAt - run.firstAt >= 0 ? 1 : 0;
+            }
+        }
+    }
+
+    public boolean hasTrial() {
+        return trial.get() != null;
+    }
+
+    /** Returns, once, a node that should get the next request because a quiet service would take long to test it. */
+    public @Nullable NodeId takeTrial() {
+        return trial.getAndSet(null);
+    }
+
+    /** Returns whether to call {@link #check} now. Of concurrent callers, only one gets true. */
+    public boolean tryBeginCheck(long now) {
+        long due = nextCheck.get();
+        return now - due >= 0 && nextCheck.compareAndSet(due, now + CHECK_INTERVAL);
+    }
+
+    /**
+     * Evaluates all runs.
+     *
+     * @param meanLatency the usual time to a response; 0 if it is unknown
+     * @param serving tests whether a node is still in service
+     */
+    public Findings check(long now, long meanLatency, Predicate<NodeId> serving, EjectedNodes ejected) {
+        runs.keySet().removeIf(serving.negate());
+        long witness = servedSentAt;
+        long wait = Math.max(overdueAfter(servedWait), 2 * meanLatency);
+        int full = requiredRun(MIN_RUN, now);
+        int reduced = requiredRun(1, now);
+        boolean allSilent = clusterRun.isOverdue(full, now - wait);
+        int peerRun = recentPeerRun.getAndSet(0);
+        List<NodeId> stalled = new ArrayList<>();
+        NodeId suspect = null;
+        long suspectSince = now;
+        int failed = 0;
+        long waited = 0;
+        for (Map.Entry<NodeId, Run> entry : runs.entrySet()) {
+            NodeId node = entry.getKey();
+            Run run = entry.getValue();
+            // A node that returns from an ejection needs no peer to show that it has not recovered.
+            boolean halfOpen = ejected.isHalfOpen(node) && !allSilent;
+            int required = halfOpen ? 1 : now - lastStallAt < STALL_MEMORY ? reduced : full;
+            synchronized (run) {
+                run.longestPeerRun = Math.max(run.longestPeerRun, peerRun);
+                long ownDeadline = now - Math.max(wait, run.patience);
+                // A half-open node gets few requests at a time.
+                boolean hasEnough = halfOpen ? run.requests >= Math.min(reduced, MIN_RUN) : run.exceedsPeers();
+                boolean overdue = hasEnough && run.isOverdue(required, ownDeadline);
+                if (run.abandoned > 0 && (overdue || allSilent)) {
+                    failed += run.abandoned;
+                    waited = Math.max(waited, now - run.firstAt);
+                    run.abandoned = 0;
+                    run.hasFailed = true;
+                }
+                if (overdue && (halfOpen || witness - run.decisiveAt(required) > 0)) {
+                    run.end();
+                    run.patience = Math.min(3 * Math.max(run.patience, MIN_WAIT), MAX_PATIENCE);
+                    stalled.add(node);
+                } else if (run.isOverdue(1, ownDeadline)
+                        && witness - run.firstAt > 0
+                        && run.firstAt - suspectSince < 0
+                        && !ejected.isExcluded(node)) {
+                    suspect = selectTrial(node, run, hasEnough && run.length >= required, now);
+                    suspectSince = run.firstAt;
+                }
+            }
+        }
+        trial.set(suspect);
+        if (!stalled.isEmpty()) {
+            lastStallAt = now;
+        }
+        return stalled.isEmpty() && !allSilent && failed == 0
+                ? Findings.NONE
+                : new Findings(stalled, allSilent, failed, waited);
+    }
+
+    /** Returns the node whose next response, or lack of one, would tell most about the suspect. */
+    private @Nullable NodeId selectTrial(NodeId suspect, Run run, boolean isLongEnough, long now) {
+        if (!isLongEnough) {
+            return now - run.lastAt >= SPACING ? suspect : null;
+        }
+        return servedSentAt - run.lastAt > 0 ? null : servedBy;
+    }
+
+    private static long overdueAfter(long servedWait) {
+        return Math.max(MIN_WAIT, SLOWDOWN * servedWait);
+    }
+
+    private int requiredRun(int minimum, long now) {
+        return minimum + RUN_MARGIN * chanceRun(now);
+    }
+
+    private int chanceRun(long now) {
+        Observed longest = longestChanceRun;
+        return now - longest.at() < RUN_MEMORY ? longest.length() : 0;
+    }
+}

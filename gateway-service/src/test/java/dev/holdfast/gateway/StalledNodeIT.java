@@ -1,0 +1,230 @@
+package dev.holdfast.gateway;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.api.gateway.RequestOutcomesView.OutcomesInSecond;
+import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.topology.HttpClusterSpec;
+import dev.holdfast.model.traffic.Route;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+
+/** Tests, with the default settings, nodes that respond to probes but not to requests, and what merely looks like it. */
+class StalledNodeIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration IMPATIENCE = Duration.ofMillis(1300);
+
+    @RegisterExtension
+    static final SharedGateway SHARED = new SharedGateway();
+
+    private final TestGateway gateway = SHARED.get();
+    private final List<TestNode> nodes = new ArrayList<>(List.of(new TestNode("node-1"), new TestNode("node-2")));
+
+    @AfterEach
+    void stop() {
+        nodes.forEach(TestNode::close);
+    }
+
+    private void declare(Route... more) {
+        List<Route> routes = new ArrayList<>(List.of(more));
+        routes.add(new Route("*", "/"));
+        gateway.declare(HttpClusterSpec.DEFAULT.withRoutes(routes), nodes);
+        for (int i = 0; i < 40; i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+    }
+
+    private static void hangOn(TestNode node, String prefix) {
+        TestNode.Behavior responding = node.responding();
+        node.setBehavior((request, response) ->
+                !TestNode.isProbe(request) && request.uri().startsWith(prefix)
+                        ? Mono.never()
+                        : responding.apply(request, response));
+    }
+
+    /** Completes with the status, or with 0 when the client gives up. */
+    private CompletableFuture<Integer> send(String method, String path, Duration timeout) {
+        return gateway.client()
+                .sendAsync(
+                        HttpRequest.newBuilder(gateway.url(path))
+                                .method(method, HttpRequest.BodyPublishers.noBody())
+                                .timeout(timeout)
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .handle((response, failure) -> failure == null ? response.statusCode() : 0);
+    }
+
+    private List<Integer> sendUntilEjected(String method, Duration timeout) {
+        List<CompletableFuture<Integer>> sent = new ArrayList<>();
+        await().pollInterval(Duration.ofMillis(50))
+                .atMost(PATIENCE)
+                .until(() -> sent.add(send(method, "/", timeout)) && isEjected());
+        return sent.stream().map(CompletableFuture::join).toList();
+    }
+
+    private boolean isEjected() {
+        return nodes.stream()
+                .anyMatch(node -> gateway.activity()
+                        .nodeView(new NodeId(node.name()))
+                        .ejectedUntil()
+                        .isPresent());
+    }
+
+    private long badRequests() {
+        return gateway
+                .process()
+                .shared()
+                .getBean(GatewayMeters.class)
+                .outcomes()
+                .view(false, 300, _ -> true, gateway.activity())
+                .clusters()
+                .getOrDefault(TestGateway.SHOP, List.of())
+                .stream()
+                .mapToLong(OutcomesInSecond::bad)
+                .sum();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET", "DELETE"})
+    void ejectsTheNodeAndMovesItsIdempotentRequests(String method) {
+        declare();
+        hangOn(nodes.getFirst(), "/");
+
+        assertThat(sendUntilEjected(method, PATIENCE)).containsOnly(200);
+        assertThat(badRequests()).isZero();
+    }
+
+    @Test
+    void movesARequestPastMoreStalledNodesThanItHasAttempts() {
+        Stream.of("node-3", "node-4", "node-5").map(TestNode::new).forEach(nodes::add);
+        declare();
+        nodes.stream().skip(1).forEach(node -> hangOn(node, "/"));
+        List<CompletableFuture<Integer>> sent = new ArrayList<>();
+        await().pollInterval(Duration.ofMillis(20))
+                .until(() -> sent.add(send("GET", "/", PATIENCE)) && sent.size() == 60);
+
+        assertThat(sent).extracting(CompletableFuture::join).containsOnly(200);
+    }
+
+    @Test
+    void countsButNeverRepeatsPostsThatClientsAbandon() {
+        declare();
+        hangOn(nodes.getFirst(), "/");
+        int before = TestNode.requestCount(nodes);
+
+        List<Integer> statuses = sendUntilEjected("POST", Duration.ofSeconds(3));
+
+        assertThat(statuses).containsOnly(0, 200);
+        assertThat(TestNode.requestCount(nodes) - before).isEqualTo(statuses.size());
+        long failed = statuses.stream().filter(status -> status == 0).count();
+        await().until(this::badRequests, bad -> bad == failed);
+    }
+
+    @Test
+    void countsButNeverRepeatsRequestsWhenAllNodesHang() throws InterruptedException {
+        declare();
+        nodes.forEach(node -> hangOn(node, "/"));
+        int before = TestNode.requestCount(nodes);
+        List<CompletableFuture<Integer>> sent = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            sent.add(send("GET", "/", Duration.ofSeconds(2)));
+            Thread.sleep(120);
+        }
+
+        assertThat(sent).extracting(CompletableFuture::join).containsOnly(0);
+        await().until(this::badRequests, bad -> bad == sent.size());
+        assertThat(TestNode.requestCount(nodes) - before).isEqualTo(sent.size());
+        assertThat(isEjected()).isFalse();
+    }
+
+    /** Round robin would send every page to one node, and every poll to the other. */
+    @Test
+    void ignoresLongPollsThatClientsLeave() {
+        declare();
+        nodes.forEach(node -> hangOn(node, "/poll"));
+        int before = TestNode.requestCount(nodes);
+        for (int i = 0; i < 4; i++) {
+            assertThat(gateway.get("/page").statusCode()).isEqualTo(200);
+            assertThat(send("GET", "/poll", IMPATIENCE).join()).isZero();
+        }
+
+        await().until(() -> gateway.outstanding(nodes) == 0);
+        assertThat(badRequests()).isZero();
+        assertThat(TestNode.requestCount(nodes) - before).isEqualTo(8);
+        assertThat(isEjected()).isFalse();
+    }
+
+    @Test
+    void ignoresAllRequestsThatClientsLeaveOnALongPollingRoute() throws InterruptedException {
+        declare(new Route("*", "/poll").withLongPolling(Optional.of(true)));
+        nodes.forEach(node -> hangOn(node, "/poll"));
+        List<CompletableFuture<Integer>> sent = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            sent.add(send("GET", "/poll", IMPATIENCE));
+            Thread.sleep(120);
+        }
+
+        assertThat(sent).extracting(CompletableFuture::join).containsOnly(0);
+        await().until(() -> gateway.outstanding(nodes) == 0);
+        assertThat(badRequests()).isZero();
+    }
+
+    @Test
+    void keepsANodeThatWaitsForUploads() throws IOException, InterruptedException {
+        declare();
+        nodes.forEach(node ->
+                node.setBehavior((request, response) -> request.receive().then().then(response.send())));
+        List<Socket> uploads = new ArrayList<>();
+        try {
+            // Round robin sends all uploads to one node, and the other requests to its peer.
+            for (int i = 0; i < 8; i++) {
+                Socket upload =
+                        new Socket(gateway.url("/").getHost(), gateway.url("/").getPort());
+                uploads.add(upload);
+                upload.getOutputStream()
+                        .write("POST / HTTP/1.1\r\nHost: shop\r\nContent-Length: 9\r\n\r\npart".getBytes(US_ASCII));
+                await().until(() -> gateway.outstanding(nodes) == uploads.size());
+                Thread.sleep(120);
+                assertThat(send("POST", "/", PATIENCE).join()).isEqualTo(200);
+            }
+
+            assertThat(isEjected()).isFalse();
+        } finally {
+            for (Socket upload : uploads) {
+                upload.close();
+            }
+        }
+    }
+
+    /** Such a server responds to no probe while it is busy. */
+    @Test
+    void runsSlowRequestsOnceOnServersThatHandleOneAtATime() {
+        gateway.declare(HttpClusterSpec.DEFAULT.withRoutes(List.of(new Route("*", "/"))), nodes);
+        nodes.forEach(node -> node.setBehavior((request, response) -> TestNode.isProbe(request)
+                ? Mono.never()
+                : Mono.delay(Duration.ofSeconds(2)).then(response.send())));
+
+        assertThat(List.of(gateway.get("/"), gateway.get("/")))
+                .extracting(HttpResponse::statusCode)
+                .containsOnly(200);
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(2);
+    }
+}
