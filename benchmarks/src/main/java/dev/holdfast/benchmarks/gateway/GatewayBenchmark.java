@@ -70,8 +70,9 @@ final class GatewayBenchmark extends Benchmark {
 
     @Option(
             names = "--baseline",
-            description = "Instead, compare the first minute and the memory of a new gateway with an earlier commit"
-                    + ", and its CPU time with Spring Cloud Gateway and with the access log enabled. Linux only.")
+            description =
+                    "Instead, compare the first minute and the memory of a new gateway with an earlier commit"
+                            + ", and its CPU time with that, with Spring Cloud Gateway and with the access log enabled. Linux only.")
     private boolean baseline;
 
     @Mixin
@@ -110,16 +111,16 @@ final class GatewayBenchmark extends Benchmark {
 
     private BenchmarkResult compareWithBaseline(Path data, List<String> nodes) throws Exception {
         List<String> topology = List.of("--no-database", "--regions", "1");
-        try (ProxyProcess _ = ProxyProcess.backendServers(data, nodes)) {
-            ColdStart before;
-            try (RunningQuickstart quickstart =
-                    RunningQuickstart.startFrom(baselineOptions.build().home(), data.resolve("baseline"), topology)) {
-                before = measureColdStart("baseline", quickstart, nodes);
-            }
+        try (ProxyProcess _ = ProxyProcess.backendServers(data, nodes);
+                RunningQuickstart earlier = RunningQuickstart.startFrom(
+                        baselineOptions.build().home(), data.resolve("baseline"), topology)) {
+            ColdStart before = measureColdStart("baseline", earlier, nodes);
+            LoadTarget baselineGateway = new LoadTarget(
+                    "baseline", earlier.gateway(), earlier.pid(Services.GATEWAY).flatMap(ProcessHandle::of));
             try (RunningQuickstart quickstart =
                     RunningQuickstart.startFrom(Build.current().home(), data.resolve("holdfast"), topology)) {
                 ColdStart after = measureColdStart(LoadTarget.HOLDFAST, quickstart, nodes);
-                BenchmarkResult result = measureSteadyState(data, quickstart, nodes);
+                BenchmarkResult result = measureSteadyState(data, quickstart, baselineGateway, nodes);
                 after.addComparison(result.resultLine(), before);
                 return result;
             }
@@ -133,7 +134,8 @@ final class GatewayBenchmark extends Benchmark {
         return start;
     }
 
-    private BenchmarkResult measureSteadyState(Path data, RunningQuickstart quickstart, List<String> nodes)
+    private BenchmarkResult measureSteadyState(
+            Path data, RunningQuickstart quickstart, LoadTarget earlier, List<String> nodes)
             throws IOException, InterruptedException {
         ProcessHandle gateway =
                 quickstart.pid(Services.GATEWAY).flatMap(ProcessHandle::of).orElseThrow();
@@ -142,6 +144,7 @@ final class GatewayBenchmark extends Benchmark {
                 ProxyProcess spring = ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.ALL)) {
             List<LoadTarget> targets = new ArrayList<>();
             targets.add(new LoadTarget(LoadTarget.HOLDFAST, quickstart.gateway(), Optional.of(gateway)));
+            targets.add(earlier);
             for (LoadTarget peer : List.of(LoadTarget.of(logging), LoadTarget.of(spring))) {
                 // The quickstart's gateway has already had this much load.
                 System.out.println("first minute, " + measure(peer, ColdStart.SECONDS));

@@ -32,7 +32,7 @@ public record ProxyProcess(String name, String url, Process process) implements 
 
     static final String SPRING_ROUTE = "scg-route";
 
-    static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
+    public static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
 
     static final Path NGINX = Path.of("/usr/sbin/nginx");
 
@@ -83,12 +83,30 @@ public record ProxyProcess(String name, String url, Process process) implements 
      * @param nodes the backends, each as {@code host:port}
      */
     public static ProxyProcess haproxy(Path directory, List<String> nodes) throws IOException {
+        return haproxy(directory, nodes, 3, "", "");
+    }
+
+    /**
+     * Starts HAProxy for clusters in which most nodes may fail. It can try eight nodes, takes a node out for a few seconds
+     * after three failed requests, and repeats no POST that it has sent.
+     */
+    public static ProxyProcess haproxyForFaults(Path directory, List<String> nodes) throws IOException {
+        return haproxy(
+                directory,
+                nodes,
+                7,
+                "http-request disable-l7-retry if METH_POST",
+                "downinter 2s observe layer7 error-limit 3 on-error mark-down");
+    }
+
+    private static ProxyProcess haproxy(
+            Path directory, List<String> nodes, int retries, String rule, String serverOptions) throws IOException {
         int port = FreePort.find();
         Path configuration = directory.resolve("haproxy.cfg");
         Files.writeString(configuration, """
             defaults
               mode http
-              retries 3
+              retries %d
               option redispatch 1
               retry-on all-retryable-errors
               timeout client 30s
@@ -99,9 +117,14 @@ public record ProxyProcess(String name, String url, Process process) implements 
               bind 127.0.0.1:%d
               balance roundrobin
               option httpchk GET /health
-              default-server check inter 500ms fall 3 rise 2
+              %s
+              default-server check inter 500ms fall 3 rise 2 %s
             %s""".formatted(
-                        port, lines(nodes, node -> "  server node-" + node.replaceAll(".*:", "") + " " + node)));
+                        retries,
+                        port,
+                        rule,
+                        serverOptions,
+                        lines(nodes, node -> "  server node-" + nodes.indexOf(node) + " " + node)));
         return start("haproxy", port, directory, List.of(HAPROXY.toString(), "-db", "-f", configuration.toString()));
     }
 

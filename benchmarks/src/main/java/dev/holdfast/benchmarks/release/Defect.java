@@ -13,6 +13,8 @@ enum Defect {
     FOREIGN_PORT,
     /** Every request gets status 500. */
     ERRORS,
+    /** Every request gets status 404. */
+    NOT_FOUND,
     /** Every call ends with the gRPC status INTERNAL. */
     GRPC_ERRORS,
     /** Every response takes 2 s. */
@@ -49,6 +51,7 @@ enum Defect {
         switch (this) {
             case FOREIGN_PORT -> {}
             case ERRORS -> environment.put("FAULT", "500");
+            case NOT_FOUND -> environment.put("FAULT", "404");
             case GRPC_ERRORS -> environment.put("GRPC_STATUS", "13");
             case SLOW -> environment.put("DELAY_MILLIS", "2000");
             case CRASH -> release.withArrayProperty("command").insert(0, "60").insert(0, "timeout");
