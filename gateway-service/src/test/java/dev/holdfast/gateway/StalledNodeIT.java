@@ -29,8 +29,8 @@ import reactor.core.publisher.Mono;
 /** Tests, with the default settings, nodes that respond to probes but not to requests, and what merely looks like it. */
 class StalledNodeIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final Duration IMPATIENCE = Duration.ofMillis(1300);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(1300);
 
     @RegisterExtension
     static final SharedGateway SHARED = new SharedGateway();
@@ -75,7 +75,7 @@ class StalledNodeIT {
     private List<Integer> sendUntilEjected(String method, Duration timeout) {
         List<CompletableFuture<Integer>> sent = new ArrayList<>();
         await().pollInterval(Duration.ofMillis(50))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> sent.add(send(method, "/", timeout)) && isEjected());
         return sent.stream().map(CompletableFuture::join).toList();
     }
@@ -108,7 +108,7 @@ class StalledNodeIT {
         declare();
         hangOn(nodes.getFirst(), "/");
 
-        assertThat(sendUntilEjected(method, PATIENCE)).containsOnly(200);
+        assertThat(sendUntilEjected(method, TIMEOUT)).containsOnly(200);
         assertThat(badRequests()).isZero();
     }
 
@@ -119,7 +119,7 @@ class StalledNodeIT {
         nodes.stream().skip(1).forEach(node -> hangOn(node, "/"));
         List<CompletableFuture<Integer>> sent = new ArrayList<>();
         await().pollInterval(Duration.ofMillis(20))
-                .until(() -> sent.add(send("GET", "/", PATIENCE)) && sent.size() == 60);
+                .until(() -> sent.add(send("GET", "/", TIMEOUT)) && sent.size() == 60);
 
         assertThat(sent).extracting(CompletableFuture::join).containsOnly(200);
     }
@@ -163,7 +163,7 @@ class StalledNodeIT {
         int before = TestNode.requestCount(nodes);
         for (int i = 0; i < 4; i++) {
             assertThat(gateway.get("/page").statusCode()).isEqualTo(200);
-            assertThat(send("GET", "/poll", IMPATIENCE).join()).isZero();
+            assertThat(send("GET", "/poll", SHORT_TIMEOUT).join()).isZero();
         }
 
         await().until(() -> gateway.outstanding(nodes) == 0);
@@ -178,7 +178,7 @@ class StalledNodeIT {
         nodes.forEach(node -> hangOn(node, "/poll"));
         List<CompletableFuture<Integer>> sent = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
-            sent.add(send("GET", "/poll", IMPATIENCE));
+            sent.add(send("GET", "/poll", SHORT_TIMEOUT));
             Thread.sleep(120);
         }
 
@@ -203,7 +203,7 @@ class StalledNodeIT {
                         .write("POST / HTTP/1.1\r\nHost: shop\r\nContent-Length: 9\r\n\r\npart".getBytes(US_ASCII));
                 await().until(() -> gateway.outstanding(nodes) == uploads.size());
                 Thread.sleep(120);
-                assertThat(send("POST", "/", PATIENCE).join()).isEqualTo(200);
+                assertThat(send("POST", "/", TIMEOUT).join()).isEqualTo(200);
             }
 
             assertThat(isEjected()).isFalse();

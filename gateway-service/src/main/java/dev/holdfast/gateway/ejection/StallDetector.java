@@ -26,8 +26,8 @@ public final class StallDetector {
     /** Longer than ordinary garbage collection and scheduling pauses. */
     private static final long MIN_WAIT = Duration.ofMillis(250).toNanos();
 
-    /** A node that is merely slower than its peers may take this long, once it has shown or was refused that time. */
-    private static final long MAX_PATIENCE = 9 * MIN_WAIT;
+    /** Limits the extra time that a node gets because it may merely be slower than its peers. */
+    private static final long MAX_TOLERATED_WAIT = 9 * MIN_WAIT;
 
     /** A request is overdue when it has waited this many times as long as one that was served. */
     private static final int SLOWDOWN = 4;
@@ -82,7 +82,7 @@ public final class StallDetector {
         private boolean hasFailed;
 
         /** The least wait for this node. It outlasts the run. */
-        private long patience;
+        private long toleratedWait;
 
         synchronized void add(long key, long now, int limit) {
             if (length == 0) {
@@ -161,7 +161,7 @@ public final class StallDetector {
         if (run != null) {
             synchronized (run) {
                 if (run.length > 0) {
-                    run.patience = Math.min(2 * (now - sentAt), MAX_PATIENCE);
+                    run.toleratedWait = Math.min(2 * (now - sentAt), MAX_TOLERATED_WAIT);
                     learnFrom(run, now - run.firstAt - overdueAfter(now - sentAt), now);
                 }
                 run.end();
@@ -248,7 +248,7 @@ public final class StallDetector {
             int required = halfOpen ? 1 : now - lastStallAt < STALL_MEMORY ? reduced : full;
             synchronized (run) {
                 run.longestPeerRun = Math.max(run.longestPeerRun, peerRun);
-                long ownDeadline = now - Math.max(wait, run.patience);
+                long ownDeadline = now - Math.max(wait, run.toleratedWait);
                 // A half-open node gets few requests at a time.
                 boolean hasEnough = halfOpen ? run.requests >= Math.min(reduced, MIN_RUN) : run.exceedsPeers();
                 boolean overdue = hasEnough && run.isOverdue(required, ownDeadline);
@@ -260,7 +260,7 @@ public final class StallDetector {
                 }
                 if (overdue && (halfOpen || witness - run.decisiveAt(required) > 0)) {
                     run.end();
-                    run.patience = Math.min(3 * Math.max(run.patience, MIN_WAIT), MAX_PATIENCE);
+                    run.toleratedWait = Math.min(3 * Math.max(run.toleratedWait, MIN_WAIT), MAX_TOLERATED_WAIT);
                     stalled.add(node);
                 } else if (run.isOverdue(1, ownDeadline)
                         && witness - run.firstAt > 0

@@ -30,7 +30,7 @@ final class TaskRunner {
     private static final Duration WAIT = Duration.ofSeconds(1);
     private static final int MAX_DETAIL_LENGTH = 2000;
 
-    /** Nobody watches the monitor, which runs for days, so its failures are a problem of the node. */
+    /** No caller waits for the monitor, which runs for days, so its failures are a problem of the node. */
     private static final String FOLLOWING = "follow the serving cluster of an upgrade, so the listeners cannot move";
 
     private record Run(TaskContext context, Thread thread, CompletableFuture<UpgradeTaskStatus> result) {}
