@@ -75,10 +75,9 @@ holdfast:
     kubernetes:
       enabled: {{ $values.kubernetes.publication }}
     {{- if not $values.sites }}
-    {{- $autoscaling := $values.gateway.autoscaling }}
-    {{- $gateways := $autoscaling.enabled | ternary $autoscaling.minReplicas $values.gateway.replicas }}
+    {{- /* Gateways are omitted, so that scaling them restarts no other pod. They are listed even if they are not ready. */}}
     {{- $redundant := list }}
-    {{- range $service, $replicas := dict "gateways" $gateways "failover" $values.failover.replicas "region" $values.region.replicas }}
+    {{- range $service, $replicas := dict "failover" $values.failover.replicas "region" $values.region.replicas }}
     {{- if gt (int $replicas) 1 }}{{ $redundant = append $redundant $service }}{{ end }}
     {{- end }}
     liveness:
