@@ -9,6 +9,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.CallHeaders;
+import dev.holdfast.region.deployment.decision.InstanceIds;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
@@ -209,13 +210,11 @@ final class HostDeployer {
         });
     }
 
-    /** The IDs of a release's instances differ only after the last hyphen. */
     private boolean runsReleaseElsewhere(NodeId instance, HostState host) {
-        String release = instance.value().substring(0, instance.value().lastIndexOf('-') + 1);
         return hosts.values().stream()
                 .filter(other -> !other.equals(host))
                 .flatMap(HostDeployer::runningInstances)
-                .anyMatch(other -> other.value().startsWith(release));
+                .anyMatch(other -> InstanceIds.haveSameRelease(instance, other));
     }
 
     private static Stream<NodeId> runningInstances(HostState host) {

@@ -13,6 +13,7 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.region.deployment.WorkloadInventory.Workload;
+import dev.holdfast.region.deployment.decision.InstanceIds;
 import dev.holdfast.region.deployment.decision.ObservedProcesses;
 import dev.holdfast.region.deployment.decision.ObservedProcesses.RunningProcess;
 import dev.holdfast.region.deployment.decision.WorkloadDecider;
@@ -336,8 +337,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
     }
 
     private WorkloadDecider.Decision decide(WorkloadSnapshot snapshot) {
-        return WorkloadDecider.decide(
-                snapshot, release -> new NodeId(snapshot.cluster() + "-" + release + "-" + suffixes.get()));
+        return WorkloadDecider.decide(snapshot, release -> InstanceIds.of(snapshot.cluster(), release, suffixes.get()));
     }
 
     /** Warns whenever the count changes. An operator must add hosts or free capacity. */

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Assigns new instances to hosts sequentially, taking earlier assignments into account. */
 final class InstanceScheduler {
@@ -37,7 +38,7 @@ final class InstanceScheduler {
     /** Takes the reachable hosts, all instances including stopping ones, and the ports that other processes hold. */
     InstanceScheduler(Collection<Host> hosts, Collection<Instance> instances, Map<HostId, Set<Integer>> occupiedPorts) {
         this.occupiedPorts = occupiedPorts;
-        this.hosts = hosts.stream().sorted(Comparator.comparing(Host::id)).toList();
+        this.hosts = List.copyOf(hosts);
         this.zones = hosts.stream().collect(Collectors.toMap(Host::id, Host::zone));
         instances.forEach(instance ->
                 allocations.add(new PortAllocation(instance.host(), instance.port(), instance.application())));
@@ -57,14 +58,12 @@ final class InstanceScheduler {
         Map<ZoneId, Long> ownPerZone = countBy(
                 own.stream().filter(port -> zones.containsKey(port.host())).toList(),
                 port -> Objects.requireNonNull(zones.get(port.host())));
-        Optional<Assignment> assignment = hosts.stream()
-                .filter(host -> host.region().equals(region) && perHost.getOrDefault(host.id(), 0L) < host.capacity())
-                .sorted(Comparator.comparing((Host host) -> failingHosts.contains(host.id()))
-                        .thenComparing(host -> ownPerZone.getOrDefault(host.zone(), 0L))
-                        .thenComparing(host -> ownPerHost.getOrDefault(host.id(), 0L))
-                        .thenComparing(host -> perHost.getOrDefault(host.id(), 0L)))
-                .flatMap(host -> findFreePort(host).stream().mapToObj(port -> new Assignment(host, port)))
-                .findFirst();
+        Comparator<Host> preference = Comparator.comparing((Host host) -> failingHosts.contains(host.id()))
+                .thenComparing(host -> ownPerZone.getOrDefault(host.zone(), 0L))
+                .thenComparing(host -> ownPerHost.getOrDefault(host.id(), 0L))
+                .thenComparing(host -> perHost.getOrDefault(host.id(), 0L))
+                .thenComparing(Host::id);
+        Optional<Assignment> assignment = candidates(region).min(Comparator.comparing(Assignment::host, preference));
         assignment.ifPresent(
                 chosen -> allocations.add(new PortAllocation(chosen.host().id(), chosen.port(), application)));
         return assignment;
@@ -72,12 +71,16 @@ final class InstanceScheduler {
 
     /** Returns whether the region has a free port on a host that is not known to fail. */
     boolean hasWorkingHost(RegionId region, Set<HostId> failingHosts) {
+        return candidates(region)
+                .anyMatch(candidate -> !failingHosts.contains(candidate.host().id()));
+    }
+
+    /** Returns the first free port of each host of the region that has capacity. */
+    private Stream<Assignment> candidates(RegionId region) {
         Map<HostId, Long> perHost = countBy(allocations, PortAllocation::host);
         return hosts.stream()
-                .anyMatch(host -> host.region().equals(region)
-                        && !failingHosts.contains(host.id())
-                        && perHost.getOrDefault(host.id(), 0L) < host.capacity()
-                        && findFreePort(host).isPresent());
+                .filter(host -> host.region().equals(region) && perHost.getOrDefault(host.id(), 0L) < host.capacity())
+                .flatMap(host -> findFreePort(host).stream().mapToObj(port -> new Assignment(host, port)));
     }
 
     private OptionalInt findFreePort(Host host) {

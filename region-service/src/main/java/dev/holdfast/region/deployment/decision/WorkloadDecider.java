@@ -51,11 +51,13 @@ public final class WorkloadDecider {
     private final List<NodeId> removedNodes = new ArrayList<>();
     private final Map<RegionId, Integer> unschedulable = new TreeMap<>();
     private final PodSetPlanner pods;
+    private final InstanceScheduler scheduler;
 
     private WorkloadDecider(WorkloadSnapshot snapshot) {
         this.snapshot = snapshot;
         this.nodes = snapshot.nodes().stream().collect(Collectors.toMap(Node::id, Function.identity()));
         this.pods = new PodSetPlanner(snapshot, this::isReady);
+        this.scheduler = newScheduler(snapshot);
     }
 
     /**
@@ -196,7 +198,7 @@ public final class WorkloadDecider {
     /** A pod that has never been ready may have no node, so the release is identified by the prefix of the name. */
     private Optional<String> startFailure(RegionId region, long release) {
         return snapshot.observed().processes().failures().entrySet().stream()
-                .filter(failure -> isOfRelease(failure.getKey(), release))
+                .filter(failure -> InstanceIds.isOfRelease(failure.getKey(), snapshot.cluster(), release))
                 .filter(failure -> Stream.ofNullable(nodes.get(failure.getKey()))
                         .allMatch(node -> node.region().equals(region)))
                 .min(Map.Entry.comparingByKey())
@@ -215,7 +217,7 @@ public final class WorkloadDecider {
                 || snapshot.observed().stoppedInstances().contains(instance.node())
                 // If no host can start it, the release is at fault, and moving it would only hide the reason.
                 || (snapshot.observed().processes().unstartable().containsKey(instance.node())
-                        && newScheduler().hasWorkingHost(instance.region(), failingHosts(instance.release())));
+                        && scheduler.hasWorkingHost(instance.region(), failingHosts(instance.release())));
         return lost ? Condition.LOST : Condition.UNREADY;
     }
 
@@ -340,7 +342,7 @@ public final class WorkloadDecider {
         }
     }
 
-    private InstanceScheduler newScheduler() {
+    private static InstanceScheduler newScheduler(WorkloadSnapshot snapshot) {
         List<Host> reachableHosts = snapshot.hosts().stream()
                 .filter(host -> !snapshot.observed().lostHosts().contains(host.id()))
                 .toList();
@@ -354,31 +356,26 @@ public final class WorkloadDecider {
     private Set<HostId> failingHosts(long release) {
         Set<HostId> hosts = new HashSet<>(snapshot.observed().processes().failingHosts());
         snapshot.observed().processes().unstartable().forEach((instance, host) -> {
-            if (isOfRelease(instance, release)) {
+            if (InstanceIds.isOfRelease(instance, snapshot.cluster(), release)) {
                 hosts.add(host);
             }
         });
         return hosts;
     }
 
-    private boolean isOfRelease(NodeId instance, long release) {
-        return instance.value().startsWith(snapshot.cluster() + "-" + release + "-");
-    }
-
     private void createInstances(
             Map<RegionId, Map<Long, Integer>> desired,
             DeployedApplication deployed,
             Function<Long, NodeId> idGenerator) {
-        InstanceScheduler scheduler = newScheduler();
         new TreeMap<>(desired)
                 .forEach((region, counts) -> new TreeMap<>(counts).forEach((release, count) -> {
                     if (deployed.runsOnKubernetes(release)) {
                         pods.addReplicas(region, release, count);
                         return;
                     }
+                    Set<HostId> failingHosts = failingHosts(release);
                     for (int i = 0; i < count; i++) {
-                        Optional<Assignment> assignment =
-                                scheduler.assign(snapshot.cluster(), region, failingHosts(release));
+                        Optional<Assignment> assignment = scheduler.assign(snapshot.cluster(), region, failingHosts);
                         if (assignment.isEmpty()) {
                             unschedulable.merge(region, 1, Integer::sum);
                         } else {
