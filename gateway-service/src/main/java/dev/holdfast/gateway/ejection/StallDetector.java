@@ -104,6 +104,20 @@ public final class StallDetector {
             abandoned = 0;
         }
 
+        /** Gives the node more time in its next run, in case it is merely slow. */
+        void endAsStalled() {
+            end();
+            toleratedWait = Math.min(3 * Math.max(toleratedWait, MIN_WAIT), MAX_TOLERATED_WAIT);
+        }
+
+        /** Returns, once, the number of abandoned requests, which now count as failures. */
+        int failAbandoned() {
+            int failed = abandoned;
+            abandoned = 0;
+            hasFailed = true;
+            return failed;
+        }
+
         /** Returns when the last of the required requests was sent. */
         long decisiveAt(int required) {
             return required == 1 ? firstAt : lastAt;
@@ -253,14 +267,11 @@ public final class StallDetector {
                 boolean hasEnough = halfOpen ? run.requests >= Math.min(reduced, MIN_RUN) : run.exceedsPeers();
                 boolean overdue = hasEnough && run.isOverdue(required, ownDeadline);
                 if (run.abandoned > 0 && (overdue || allSilent)) {
-                    failed += run.abandoned;
                     waited = Math.max(waited, now - run.firstAt);
-                    run.abandoned = 0;
-                    run.hasFailed = true;
+                    failed += run.failAbandoned();
                 }
                 if (overdue && (halfOpen || witness - run.decisiveAt(required) > 0)) {
-                    run.end();
-                    run.toleratedWait = Math.min(3 * Math.max(run.toleratedWait, MIN_WAIT), MAX_TOLERATED_WAIT);
+                    run.endAsStalled();
                     stalled.add(node);
                 } else if (run.isOverdue(1, ownDeadline)
                         && witness - run.firstAt > 0
