@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.gateway.RequestOutcomesView.OutcomesInSecond;
 import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.Route;
@@ -122,6 +123,25 @@ class StalledNodeIT {
                 .until(() -> sent.add(send("GET", "/", TIMEOUT)) && sent.size() == 60);
 
         assertThat(sent).extracting(CompletableFuture::join).containsOnly(200);
+    }
+
+    /** A node that has flapped stays unhealthy for a while, and one of two is too few for panic mode. */
+    @Test
+    void movesRequestsToARecoveredNodeThatIsStillUnhealthy() {
+        declare();
+        gateway.setHealth(nodes.getLast(), HealthStatus.UNHEALTHY);
+        hangOn(nodes.getFirst(), "/");
+
+        assertThat(sendUntilEjected("GET", TIMEOUT)).containsOnly(200);
+    }
+
+    @Test
+    void findsARecoveredNodeThatIsStillUnhealthyWhenTheOthersReturnErrors() {
+        declare();
+        gateway.setHealth(nodes.getLast(), HealthStatus.UNHEALTHY);
+        nodes.getFirst().setBehavior((_, response) -> response.status(503).send());
+
+        assertThat(sendUntilEjected("GET", TIMEOUT)).startsWith(503).endsWith(200);
     }
 
     @Test

@@ -48,6 +48,7 @@ final class SubsetBalancer {
      * @param cluster the complete cluster from the routing table
      * @param fallback the inactive spares; if {@code tierSelector} has them instead, the ejected nodes
      * @param unreachable the nodes that would be used if they accepted connections
+     * @param unhealthy the nodes that only their verdict or their last connection excludes
      * @param validUntil the monotonic time of the next slow start weight increase
      */
     private record Selection(
@@ -60,6 +61,7 @@ final class SubsetBalancer {
             NodeConcurrencyLimit limit,
             SlowStart starts,
             List<Target> unreachable,
+            List<Target> unhealthy,
             long validUntil) {
 
         /** A node at its concurrency limit is not lost, so spares do not take its overflow. */
@@ -73,7 +75,9 @@ final class SubsetBalancer {
         }
 
         SelectedNode select(Target target, int maxRequests) {
-            return new SelectedNode(cluster, target, panic, maxRequests, unreachable);
+            boolean isUnreachableTrial = !target.healthy() && !panic && ejected.isUnreachable(target.id());
+            return new SelectedNode(
+                    cluster, target, panic, maxRequests, isUnreachableTrial ? List.of(target) : unreachable);
         }
     }
 
@@ -119,18 +123,31 @@ final class SubsetBalancer {
             return sticky;
         }
         NodeId trial = request.trial();
-        Target preferred = null;
-        if (trial != null) {
-            preferred = pickUntried(
-                    current, request, hasCapacity.and(target -> target.id().equals(trial)));
-        } else if (!request.attempted().targets().isEmpty()) {
+        Target preferred = trial == null
+                ? null
+                : pickTrial(
+                        current, request, hasCapacity.and(target -> target.id().equals(trial)));
+        if (preferred == null && !request.attempted().targets().isEmpty()) {
             // Most of the remaining nodes may have the fault of the first one, and not be ejected yet.
-            Predicate<Target> hasFailed = target -> loadOf(target.id()).hasLastAttemptFailed();
-            preferred = pickUntried(
-                    current, request, hasCapacity.and(isResponding()).and(hasFailed.negate()));
-            preferred = preferred != null ? preferred : pickUntried(current, request, hasCapacity.and(isResponding()));
+            Predicate<Target> responding = hasCapacity.and(isResponding());
+            Predicate<Target> unsuspected =
+                    target -> target.healthy() && !loadOf(target.id()).hasLastAttemptFailed();
+            preferred = pickUntried(current, request, responding.and(unsuspected));
+            preferred = preferred != null ? preferred : pickUntried(current, request, responding);
         }
         return preferred != null ? preferred : pickUntried(current, request, hasCapacity);
+    }
+
+    /** A trial can go to an unhealthy node, whose verdict may lag behind its recovery. */
+    private static @Nullable Target pickTrial(Selection current, NodeRequest request, Predicate<Target> isTrial) {
+        Target candidate = pickUntried(current, request, isTrial);
+        return candidate != null
+                ? candidate
+                : current.unhealthy().stream()
+                        .filter(isTrial)
+                        .filter(target -> !request.attempted().includesNodeOf(target))
+                        .findFirst()
+                        .orElse(null);
     }
 
     private static @Nullable Target pickUntried(Selection current, NodeRequest request, Predicate<Target> among) {
@@ -225,6 +242,9 @@ final class SubsetBalancer {
                 Stream.concat(subset.serving().stream(), subset.fallbackSpares().stream())
                         .filter(target ->
                                 ejected.isUnreachable(target.id()) && (target.healthy() || candidates.panic()))
+                        .toList(),
+                subset.serving().stream()
+                        .filter(target -> !target.healthy() && !ejected.contains(target.id()))
                         .toList(),
                 now + SlowStart.stepNanos(balancing.slowStart()));
         selection = built;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,6 +46,9 @@ public final class StallDetector {
 
     /** For this long after a stall, the likely cause of an overdue request is another stalled node. */
     private static final long STALL_MEMORY = Duration.ofSeconds(10).toNanos();
+
+    /** When no node has served for this long, each unhealthy one gets one request in this time. */
+    private static final long LAST_RESORT_INTERVAL = Duration.ofSeconds(1).toNanos();
 
     private static final long CHECK_INTERVAL = Duration.ofMillis(25).toNanos();
 
@@ -104,6 +108,11 @@ public final class StallDetector {
             abandoned = 0;
         }
 
+        /** Returns the time since the last request; 0 if one is still waiting. */
+        synchronized long idleFor(long now) {
+            return length == 0 ? now - lastAt : 0;
+        }
+
         /** Gives the node more time in its next run, in case it is merely slow. */
         void endAsStalled() {
             end();
@@ -143,6 +152,9 @@ public final class StallDetector {
     /** The longest run that a response has ended since the last check, without the request of that response. */
     private final AtomicInteger recentPeerRun = new AtomicInteger();
 
+    /** The error responses of all nodes since the last request that was served. */
+    private final AtomicInteger errorsInRow = new AtomicInteger();
+
     private final AtomicLong nextCheck;
     private final AtomicReference<@Nullable NodeId> trial = new AtomicReference<>();
     private volatile Observed longestChanceRun;
@@ -153,6 +165,9 @@ public final class StallDetector {
 
     private volatile long servedWait;
     private volatile @Nullable NodeId servedBy;
+
+    /** The unhealthy node that was last tried, until another one serves a request. */
+    private volatile @Nullable NodeId lastResort;
 
     public StallDetector(long now) {
         nextCheck = new AtomicLong(now);
@@ -182,6 +197,14 @@ public final class StallDetector {
             }
         }
         clusterRun.end();
+        if (!served) {
+            errorsInRow.incrementAndGet();
+        } else if (errorsInRow.get() > 0) {
+            errorsInRow.set(0);
+        }
+        if (served && lastResort != null && !node.equals(lastResort)) {
+            lastResort = null;
+        }
         if (served && sentAt - servedSentAt >= 0) {
             servedWait = now - sentAt;
             servedBy = node;
@@ -227,6 +250,43 @@ public final class StallDetector {
     /** Returns, once, a node that should get the next request because a quiet service would take long to test it. */
     public @Nullable NodeId takeTrial() {
         return trial.getAndSet(null);
+    }
+
+    /** Returns whether the nodes in use have, for a while, only failed requests or left them unanswered. */
+    public boolean needsLastResort(Findings findings, long now) {
+        synchronized (clusterRun) {
+            return findings.allSilent()
+                    ? now - clusterRun.firstAt >= LAST_RESORT_INTERVAL
+                    : errorsInRow.get() >= MIN_RUN && now - servedSentAt >= LAST_RESORT_INTERVAL;
+        }
+    }
+
+    /** Makes the unhealthy node that was tried longest ago the next trial. Call it after a check. */
+    public void tryLastResort(List<NodeId> unhealthy, long now) {
+        NodeId next = null;
+        long longestIdle = LAST_RESORT_INTERVAL;
+        for (NodeId node : unhealthy) {
+            Run run = runs.get(node);
+            long idle = run == null ? Long.MAX_VALUE : run.idleFor(now);
+            if (idle >= longestIdle) {
+                next = node;
+                longestIdle = idle;
+            }
+        }
+        if (next != null) {
+            lastResort = next;
+            trial.set(next);
+        }
+    }
+
+    /**
+     * Returns the node that has served most recently, if it is the best one for another attempt of a request.
+     *
+     * @param hedged whether the request is still waiting for a node, whose peers may hang as well
+     */
+    public @Nullable NodeId findServingNode(long requestSentAt, boolean hedged) {
+        NodeId node = servedBy;
+        return (hedged && servedSentAt - requestSentAt > 0) || Objects.equals(node, lastResort) ? node : null;
     }
 
     /** Returns whether to call {@link #check} now. Of concurrent callers, only one gets true. */

@@ -17,6 +17,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
@@ -149,6 +150,14 @@ public final class AttemptRecorder {
                 outlierDetector.ejectedNodes(cluster.id()));
         for (int i = 0; i < findings.failedRequests(); i++) {
             meters.outcomes().recordBad(cluster.id(), findings.waited(), request.isRelayed());
+        }
+        if (detector.needsLastResort(findings, now)
+                && cluster.settings().balancing().panicThreshold() > 0) {
+            List<NodeId> unhealthy = cluster.withLabels(request.route().nodes()).serving().stream()
+                    .filter(target -> !target.healthy())
+                    .map(Target::id)
+                    .toList();
+            detector.tryLastResort(unhealthy, now);
         }
         if (cluster.settings().ejection().consecutiveFailures() == 0) {
             return;
@@ -296,6 +305,10 @@ public final class AttemptRecorder {
         String kind = failure == AttemptFailure.FAILURE_STATUS ? statusKind(attempt) : failure.tag();
         if (failure == AttemptFailure.FAILURE_STATUS || failure == AttemptFailure.RESET) {
             request.deferFailure(new DeferredFailure(attempt, kind));
+        } else if (failure == AttemptFailure.HEDGED && !attempt.target().healthy()) {
+            // Its verdict agrees, so panic mode need not find that out again.
+            request.stallDetector().recordEnded(attempt.target().id());
+            recordForEjection(attempt.nodeStats(), FailureKind.STALLED, kind);
         } else {
             recordForEjection(attempt.nodeStats(), FailureKind.FAILED, kind);
         }
@@ -331,6 +344,14 @@ public final class AttemptRecorder {
         }
     }
 
+    /** Returns whether the attempt's node is silent, and the observers have found it unhealthy. */
+    boolean isDown(ForwardedRequest request, Attempt attempt) {
+        RoutedCluster cluster = table.get().cluster(request.cluster().id());
+        Target current =
+                cluster == null ? null : cluster.serving(attempt.target().id());
+        return current != null && !current.healthy() && attempt.nodeStats().isSilent(nanoClock.getAsLong());
+    }
+
     /**
      * Counts a request whose client left before the response as bad if its node is at fault. Otherwise it may be a long
      * poll, and counts only if the node leaves more requests unanswered.
@@ -342,11 +363,7 @@ public final class AttemptRecorder {
             return;
         }
         NodeId node = last.target().id();
-        RoutedCluster cluster = table.get().cluster(request.cluster().id());
-        Target current = cluster == null ? null : cluster.serving(node);
-        boolean isDown =
-                current != null && !current.healthy() && last.nodeStats().isSilent(nanoClock.getAsLong());
-        if (isDown
+        if (isDown(request, last)
                 || request.isHedged()
                 || !last.isConnected()
                 || last.nodeStats().wasLostSince(last.startedAt())) {

@@ -300,11 +300,16 @@ public final class ForwardedRequest {
         return nodeRequest(null);
     }
 
-    /** Like {@link #nodeRequest()}, but lets a first attempt that could be moved test a node that may have stalled. */
+    /**
+     * Like {@link #nodeRequest()}, but lets a first attempt that could be moved test a node, and sends a further attempt to a
+     * node that is known to serve.
+     */
     NodeRequest nodeRequestOrTrial() {
+        if (!attemptedNodes.targets().isEmpty()) {
+            return nodeRequest(stallDetector.findServingNode(startedAt, hedged));
+        }
         boolean canTest = stallDetector.hasTrial()
                 && safe
-                && attemptedNodes.targets().isEmpty()
                 && canHedge()
                 && !isLongPoll()
                 && privateConnections == null
@@ -389,7 +394,7 @@ public final class ForwardedRequest {
         }
     }
 
-    /** Exempts an attempt from the limit, because its node has stalled or accepts no connection. Idempotent. */
+    /** Exempts an attempt from the limit, because its node has stalled or is down. Idempotent. */
     synchronized void discount(Attempt attempt) {
         if (attempt.tryMarkDiscounted()) {
             attemptedNodes = attemptedNodes.discounted();

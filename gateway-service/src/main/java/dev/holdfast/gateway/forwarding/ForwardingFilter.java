@@ -128,8 +128,11 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
     }
 
     @Override
-    public Mono<Attempt> startHedge(ForwardedRequest request) {
-        if (!tryAcquireRetry(request, AttemptFailure.HEDGED)) {
+    public Mono<Attempt> startHedge(ForwardedRequest request, boolean isNodeLost) {
+        // Such a request adds no more load than if it had arrived after the ejection.
+        if (isNodeLost && request.canRetry(AttemptFailure.HEDGED)) {
+            meters.recordRetry(request.cluster().id(), AttemptFailure.HEDGED.tag());
+        } else if (!tryAcquireRetry(request, AttemptFailure.HEDGED)) {
             return Mono.empty();
         }
         request.markHedged();

@@ -29,8 +29,12 @@ final class HedgedRequest {
         /** Sends the attempt and emits its result. */
         Mono<AttemptResult> send(ForwardedRequest request, Attempt attempt);
 
-        /** Selects another node; empty if the rules, the retry budget or the available nodes do not allow it. */
-        Mono<Attempt> startHedge(ForwardedRequest request);
+        /**
+         * Selects another node; empty if the rules, the retry budget or the available nodes do not allow it.
+         *
+         * @param isNodeLost whether the newest attempt's node has stalled or is unreachable, so that no budget is needed
+         */
+        Mono<Attempt> startHedge(ForwardedRequest request, boolean isNodeLost);
     }
 
     /** The checks of a waiting request become less frequent, so that they delay its move by at most this fraction. */
@@ -115,8 +119,11 @@ final class HedgedRequest {
         recorder.checkStalls(request, now);
         if (newest.nodeStats().wasLostSince(startedAt)) {
             request.discount(newest);
-            hedgeIf(Mono.just(true), interval);
+            hedgeIf(Mono.just(true), true, interval);
             return;
+        }
+        if (recorder.isDown(request, newest)) {
+            request.discount(newest);
         }
         long lastResponse = newest.nodeStats().lastResponseSince(startedAt);
         long untilProbe = request.isSafe()
@@ -134,13 +141,14 @@ final class HedgedRequest {
                                 && newest.equals(newestAttempt())
                                 && !newest.nodeStats().hasRespondedSince(lastResponse + 1)
                                 && request.expectsFasterNode(nanoClock.getAsLong() - startedAt)),
+                false,
                 Math.max(interval, NodeProbes.RESULT_LIFETIME.toNanos()));
     }
 
-    private void hedgeIf(Mono<Boolean> condition, long nextCheckNanos) {
+    private void hedgeIf(Mono<Boolean> condition, boolean isNodeLost, long nextCheckNanos) {
         var _ = condition
                 .filter(Boolean::booleanValue)
-                .flatMap(_ -> attempts.startHedge(request))
+                .flatMap(_ -> attempts.startHedge(request, isNodeLost))
                 .switchIfEmpty(Mono.fromRunnable(() -> checkAfter(Duration.ofNanos(nextCheckNanos))))
                 .subscribe(this::send, sink::error);
     }
