@@ -145,6 +145,41 @@ class StalledNodeIT {
     }
 
     @Test
+    void sendsNothingToANodeThatFailsItsCheckWhenTheOthersBecomeSlow() throws InterruptedException {
+        declare();
+        gateway.setHealth(nodes.getLast(), HealthStatus.UNHEALTHY);
+        nodes.getLast().setBehavior((_, response) -> response.status(404).send());
+        TestNode.Behavior responding = nodes.getFirst().responding();
+        nodes.getFirst()
+                .setBehavior((request, response) -> Mono.delay(Duration.ofSeconds(TestNode.isProbe(request) ? 0 : 3))
+                        .then(Mono.defer(() -> Mono.from(responding.apply(request, response)))));
+        List<CompletableFuture<Integer>> sent = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            sent.add(send("GET", "/", TIMEOUT));
+            Thread.sleep(120);
+        }
+
+        assertThat(sent).extracting(CompletableFuture::join).containsOnly(200);
+        assertThat(isEjected()).isFalse();
+    }
+
+    @Test
+    void countsRequestsThatAreAbandonedAfterTheNodesHaveRecovered() throws InterruptedException {
+        declare();
+        nodes.forEach(node -> hangOn(node, "/hang"));
+        List<CompletableFuture<Integer>> sent = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            sent.add(send("GET", "/hang", SHORT_TIMEOUT));
+            Thread.sleep(120);
+        }
+        await().pollInterval(Duration.ofMillis(20))
+                .until(() ->
+                        gateway.get("/").statusCode() == 200 && sent.getLast().isDone());
+
+        await().until(this::badRequests, bad -> bad == sent.size());
+    }
+
+    @Test
     void countsButNeverRepeatsPostsThatClientsAbandon() {
         declare();
         hangOn(nodes.getFirst(), "/");

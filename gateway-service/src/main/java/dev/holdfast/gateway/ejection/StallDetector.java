@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,6 +85,9 @@ public final class StallDetector {
 
         /** Whether abandoned requests have been counted as failures, so that the run is not chance. */
         private boolean hasFailed;
+
+        /** When the last run ended that had such failures. Its remaining requests have waited for the same fault. */
+        private OptionalLong failedUntil = OptionalLong.empty();
 
         /** The least wait for this node. It outlasts the run. */
         private long toleratedWait;
@@ -189,6 +193,9 @@ public final class StallDetector {
         Run run = runs.get(node);
         if (run != null) {
             synchronized (run) {
+                if (run.length > 0 && run.hasFailed) {
+                    run.failedUntil = OptionalLong.of(now);
+                }
                 if (run.length > 0) {
                     run.toleratedWait = Math.min(2 * (now - sentAt), MAX_TOLERATED_WAIT);
                     learnFrom(run, now - run.firstAt - overdueAfter(now - sentAt), now);
@@ -233,13 +240,23 @@ public final class StallDetector {
         }
     }
 
-    /** Records that a client has stopped waiting. A later {@link #check} reports it if the node proves to be at fault. */
-    public void recordAbandoned(NodeId node, long sentAt) {
+    /**
+     * Records that a client has stopped waiting. A later {@link #check} reports it if the node proves to be at fault.
+     *
+     * @return whether that is known already, so that no check will report it
+     */
+    public boolean recordAbandoned(NodeId node, long sentAt) {
         Run run = runs.get(node);
-        if (run != null) {
-            synchronized (run) {
-                run.abandoned += run.length > 0 && sentAt - run.firstAt >= 0 ? 1 : 0;
+        if (run == null) {
+            return false;
+        }
+        synchronized (run) {
+            boolean isOfRun = run.length > 0 && sentAt - run.firstAt >= 0;
+            if (isOfRun ? run.hasFailed : run.failedUntil.isPresent() && sentAt - run.failedUntil.getAsLong() < 0) {
+                return true;
             }
+            run.abandoned += isOfRun ? 1 : 0;
+            return false;
         }
     }
 
@@ -261,11 +278,11 @@ public final class StallDetector {
         }
     }
 
-    /** Makes the unhealthy node that was tried longest ago the next trial. Call it after a check. */
-    public void tryLastResort(List<NodeId> unhealthy, long now) {
+    /** Makes the node that was tried longest ago the next trial. Call it after a check, with nodes that have recovered. */
+    public void tryLastResort(List<NodeId> recovered, long now) {
         NodeId next = null;
         long longestIdle = LAST_RESORT_INTERVAL;
-        for (NodeId node : unhealthy) {
+        for (NodeId node : recovered) {
             Run run = runs.get(node);
             long idle = run == null ? Long.MAX_VALUE : run.idleFor(now);
             if (idle >= longestIdle) {

@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /** Records the outcome of each attempt in the node's statistics, outlier detection, observer hints and metrics. */
@@ -70,7 +71,10 @@ public final class AttemptRecorder {
         long now = nanoClock.getAsLong();
         long waited = now - request.nodeWaitStart(attempt);
         boolean error = attempt.isServerError();
-        recordResponded(request, attempt, now, !error);
+        // An unhealthy node that rejects every request at once must not make slower nodes look stalled.
+        boolean served =
+                !error && (attempt.target().healthy() || !attempt.status().is4xxClientError());
+        recordResponded(request, attempt, now, served);
         attempt.nodeStats().setLastAttemptFailed(false);
         attempt.count(waited, error);
         if (error) {
@@ -134,8 +138,12 @@ public final class AttemptRecorder {
         hints.reportFailure(node, AttemptFailure.TIMED_OUT.tag());
     }
 
-    /** Ejects the nodes that have stalled, and lets their waiting requests move. Is cheap unless a check is due. */
-    void checkStalls(ForwardedRequest request, long now) {
+    /**
+     * Ejects the nodes that have stalled, and lets their waiting requests move. Is cheap unless a check is due.
+     *
+     * @param hasRecovered tests whether an unhealthy node passes its health check again
+     */
+    void checkStalls(ForwardedRequest request, long now, BiPredicate<Target, NodeStats> hasRecovered) {
         StallDetector detector = request.stallDetector();
         RoutedCluster cluster = detector.tryBeginCheck(now)
                 ? table.get().cluster(request.cluster().id())
@@ -153,11 +161,12 @@ public final class AttemptRecorder {
         }
         if (detector.needsLastResort(findings, now)
                 && cluster.settings().balancing().panicThreshold() > 0) {
-            List<NodeId> unhealthy = cluster.withLabels(request.route().nodes()).serving().stream()
-                    .filter(target -> !target.healthy())
+            List<NodeId> recovered = cluster.withLabels(request.route().nodes()).serving().stream()
+                    .filter(target ->
+                            !target.healthy() && hasRecovered.test(target, nodes.of(target.id(), cluster.id())))
                     .map(Target::id)
                     .toList();
-            detector.tryLastResort(unhealthy, now);
+            detector.tryLastResort(recovered, now);
         }
         if (cluster.settings().ejection().consecutiveFailures() == 0) {
             return;
@@ -366,11 +375,11 @@ public final class AttemptRecorder {
         if (isDown(request, last)
                 || request.isHedged()
                 || !last.isConnected()
-                || last.nodeStats().wasLostSince(last.startedAt())) {
+                || last.nodeStats().wasLostSince(last.startedAt())
+                || request.stallDetector().recordAbandoned(node, request.nodeWaitStart(last))) {
             meters.outcomes().recordBad(request.cluster().id(), nanos, request.isRelayed());
         } else {
-            request.stallDetector().recordAbandoned(node, request.nodeWaitStart(last));
-            checkStalls(request, nanoClock.getAsLong());
+            checkStalls(request, nanoClock.getAsLong(), (_, _) -> false);
         }
     }
 }

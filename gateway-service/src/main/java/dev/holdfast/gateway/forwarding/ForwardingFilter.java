@@ -89,7 +89,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
         if (!request.isMirrored()) {
             request.forwardingState().budget().recordRequest();
         }
-        recorder.checkStalls(request, request.startedAt());
+        probes.checkStalls(request, request.startedAt());
         return attemptNextNode(request);
     }
 

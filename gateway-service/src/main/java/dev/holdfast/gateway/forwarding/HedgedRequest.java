@@ -116,7 +116,7 @@ final class HedgedRequest {
         long now = nanoClock.getAsLong();
         long startedAt = newest.startedAt();
         long interval = Math.max(MIN_CHECK_INTERVAL, (now - startedAt) / CHECKS_PER_WAIT);
-        recorder.checkStalls(request, now);
+        probes.checkStalls(request, now);
         if (newest.nodeStats().wasLostSince(startedAt)) {
             request.discount(newest);
             hedgeIf(Mono.just(true), true, interval);

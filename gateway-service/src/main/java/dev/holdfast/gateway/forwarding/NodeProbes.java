@@ -7,6 +7,7 @@ import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpStatusClass;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.time.Duration;
@@ -43,17 +44,17 @@ public final class NodeProbes {
 
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
 
+    private static final Duration HEALTH_CHECK_INTERVAL = Duration.ofSeconds(1);
+
     private final ProtocolClients clients;
 
     private final AttemptRecorder recorder;
 
     private final LongSupplier nanoClock;
 
-    private final Map<NodeStats, Probe> latest = Caffeine.newBuilder()
-            .weakKeys()
-            .executor(Runnable::run)
-            .<NodeStats, Probe>build()
-            .asMap();
+    private final Map<NodeStats, Probe> latest = newProbeMap();
+
+    private final Map<NodeStats, Probe> healthChecks = newProbeMap();
 
     public NodeProbes(ProtocolClients clients, AttemptRecorder recorder, LongSupplier nanoClock) {
         this.clients = clients;
@@ -74,6 +75,45 @@ public final class NodeProbes {
             var _ = probe(
                     request, target, nodes.of(target.id(), request.cluster().id()), RECONNECT_INTERVAL);
         }
+    }
+
+    /** Looks for stalled nodes, with the means to find an unhealthy one that has recovered. */
+    void checkStalls(ForwardedRequest request, long now) {
+        recorder.checkStalls(request, now, (target, node) -> passesHealthCheck(request, target, node));
+    }
+
+    /** Returns whether a recent {@code GET} of the check's path has succeeded, and otherwise sends one in the background. */
+    private boolean passesHealthCheck(ForwardedRequest request, Target target, NodeStats node) {
+        Probe created = new Probe();
+        Probe current = healthChecks.merge(
+                node, created, (last, _) -> last.isOlderThan(HEALTH_CHECK_INTERVAL) ? created : last);
+        if (current.equals(created)) {
+            var _ = clients.of(request.settings())
+                    .unpooled()
+                    .headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
+                    .get()
+                    .uri(checkUrl(request, target))
+                    .response()
+                    .map(response -> response.status().codeClass() == HttpStatusClass.SUCCESS)
+                    .timeout(request.settings().check().timeout())
+                    .onErrorReturn(false)
+                    .subscribe(created::complete);
+        }
+        return current.succeeded;
+    }
+
+    private static String checkUrl(ForwardedRequest request, Target target) {
+        return (request.protocol().usesTls() ? "https://" : "http://")
+                + target.address()
+                + request.settings().check().path();
+    }
+
+    private static Map<NodeStats, Probe> newProbeMap() {
+        return Caffeine.newBuilder()
+                .weakKeys()
+                .executor(Runnable::run)
+                .<NodeStats, Probe>build()
+                .asMap();
     }
 
     private Probe probe(ForwardedRequest request, Target target, NodeStats node, Duration maxAge) {
@@ -107,9 +147,7 @@ public final class NodeProbes {
                     recorder.recordConnected(cluster, target.id());
                 })
                 .options()
-                .uri((request.protocol().usesTls() ? "https://" : "http://")
-                        + target.address()
-                        + request.settings().check().path())
+                .uri(checkUrl(request, target))
                 .response()
                 .timeout(expired.then(Mono.defer(() -> connected.get()
                         ? Mono.empty()
@@ -148,6 +186,8 @@ public final class NodeProbes {
 
         private volatile boolean completed;
 
+        private volatile boolean succeeded;
+
         /** Returns false if the probe has a result already. */
         boolean complete(boolean responsive) {
             synchronized (this) {
@@ -155,6 +195,7 @@ public final class NodeProbes {
                     return false;
                 }
                 completedAt = nanoClock.getAsLong();
+                succeeded = responsive;
                 completed = true;
             }
             return result.tryEmitValue(responsive).isSuccess();

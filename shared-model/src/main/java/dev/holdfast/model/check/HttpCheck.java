@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param headers request headers, which may include {@code Host}. The values are shown as {@code ***}. Defaults to
  *     none.
  * @param expectedHeaders required response headers and their values. Defaults to none.
- * @param expectedText text required in the first 64 KiB of the body. Defaults to none.
+ * @param expectedText text required in the first 64 KiB of the body, after gzip or deflate is decoded. Defaults to none.
  * @param expectedPattern RE2 expression that must match in the first 64 KiB of the body. Defaults to none.
  * @param expectedJson required values in the body, by the JSONPath of a single value. Numbers and booleans are compared
  *     as text. Defaults to none.
