@@ -315,9 +315,20 @@ public record ClusterState(
             return node.weight() * (degraded ? FULL_SHARE / 10 : FULL_SHARE);
         }
 
-        /** Returns whether the node is the only one that receives traffic. */
+        /** Returns whether gateways can fall back to a spare other than these nodes. */
+        public boolean hasFallback(Set<NodeId> leaving) {
+            return nodes.stream()
+                    .anyMatch(spare -> !leaving.contains(spare.id())
+                            && isFallbackSpare(spare)
+                            && spares.filter(known -> known.isFailing(spare.id()))
+                                    .isEmpty());
+        }
+
+        /** Returns whether the node is the only one that receives traffic, and no spare would take its place. */
         public boolean isLastInService(Node node) {
-            return serves(node) && nodes.stream().noneMatch(other -> !other.id().equals(node.id()) && serves(other));
+            return serves(node)
+                    && nodes.stream().noneMatch(other -> !other.id().equals(node.id()) && serves(other))
+                    && !hasFallback(Set.of(node.id()));
         }
     }
 }

@@ -68,6 +68,9 @@ class QuickstartFailoverIT {
         assertThat(control.eventsAfter(before, "SPARE_.*"))
                 .extracting(event -> event.path("type").asString())
                 .containsSubsequence("SPARE_ACTIVATED", "SPARE_RELEASED");
+
+        // The spare takes the place of the last serving node, so this needs no force.
+        control.awaitSuccess(control.post("/api/v1/nodes/reserve-1/drain"), TIMEOUT);
         control.deleteConfirmed("/api/v1/clusters/reserve");
     }
 

@@ -105,8 +105,7 @@ public final class NodeOperationRules implements OperationRules<Action> {
                 .filter(other -> !other.equals(node) && inService.contains(other))
                 .count();
         boolean hasFallback = snapshot.cluster()
-                .filter(cluster -> ServingCapacity.hasFallback(
-                        cluster,
+                .filter(cluster -> cluster.hasFallback(
                         Stream.concat(Stream.of(node), nodesInProgress()).collect(Collectors.toSet())))
                 .isPresent();
         return Math.max(inService.size() - leaving - (inService.contains(node) ? 1 : 0), hasFallback ? 1 : 0);

@@ -1,7 +1,6 @@
 package dev.holdfast.failover.maintenance.decision;
 
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
@@ -29,17 +28,7 @@ final class ServingCapacity {
         long serving = snapshot.nodes().stream()
                 .filter(peer -> !peer.id().equals(node.id()) && snapshot.takesTraffic(peer))
                 .count();
-        return Math.max(serving, hasFallback(snapshot, Set.of(node.id())) ? 1 : 0);
-    }
-
-    /** Returns whether gateways have a spare that is not leaving, and can use it without waiting for its activation. */
-    static boolean hasFallback(ClusterSnapshot snapshot, Set<NodeId> leaving) {
-        return snapshot.nodes().stream()
-                .anyMatch(spare -> !leaving.contains(spare.id())
-                        && snapshot.isFallbackSpare(spare)
-                        && snapshot.spares()
-                                .filter(known -> known.isFailing(spare.id()))
-                                .isEmpty());
+        return Math.max(serving, snapshot.hasFallback(Set.of(node.id())) ? 1 : 0);
     }
 
     static long peersNeeded(ClusterSnapshot snapshot, Node node, OperationParameters parameters) {
