@@ -2,7 +2,7 @@ apiVersion: v2
 name: holdfast
 description: Keeps HTTP services and PostgreSQL available through the loss of a node, zone or region
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+version: 0.2.0-SNAPSHOT
+appVersion: 0.2.0-SNAPSHOT
 kubeVersion: ">=1.30.0-0"
 keywords: [high-availability, failover, postgresql, gateway]
