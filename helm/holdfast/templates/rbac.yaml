@@ -24,14 +24,7 @@ metadata:
 {{- if not .Values.sites }}
 {{- include "holdfast.role" (dict "root" . "component" "discovery" "accounts" $accounts) }}
 rules:
-  - {apiGroups: [""], resources: [services, endpoints], verbs: [get, list, watch]}
-{{- end }}
-
-{{- if and .Values.store.highlyAvailable (not .Values.sites) }}
-{{- $record := dict "root" . "component" "store-record" "accounts" (list "failover") }}
-{{- include "holdfast.role" $record }}
-rules:
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ include "holdfast.name" $record }}], verbs: [get, patch]}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
 {{- end }}
 
 {{- if $kubernetes.configMapImport }}
@@ -63,7 +56,7 @@ rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, create, update, delete]}
 {{- end }}
 
-{{- range $accounts }}
+{{- range append $accounts "controller" }}
 ---
 apiVersion: v1
 kind: ServiceAccount

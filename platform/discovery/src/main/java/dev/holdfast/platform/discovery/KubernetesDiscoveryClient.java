@@ -31,7 +31,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
 
     private final Map<String, HeadlessService> services;
     private final ScheduledExecutorService executor;
-    private volatile @Nullable KubernetesEndpointsWatch watch;
+    private volatile @Nullable EndpointSliceWatch watch;
 
     private KubernetesDiscoveryClient(Map<String, HeadlessService> services) {
         this.services = Map.copyOf(services);
@@ -69,12 +69,14 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
 
     private synchronized void ensureWatch(String namespace) {
         if (watch == null && !executor.isShutdown()) {
-            watch = new KubernetesEndpointsWatch(namespace);
+            watch = new EndpointSliceWatch(
+                    namespace,
+                    services.values().stream().map(HeadlessService::name).toList());
         }
     }
 
     private void refreshDns(HeadlessService service) {
-        KubernetesEndpointsWatch current = watch;
+        EndpointSliceWatch current = watch;
         if (current != null && current.isCurrent()) {
             service.clearResolved();
         } else {
@@ -84,7 +86,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
 
     @Override
     public String description() {
-        return "Kubernetes Endpoints with DNS fallback";
+        return "Kubernetes EndpointSlices with DNS fallback";
     }
 
     @Override
@@ -95,7 +97,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
         }
         // DNS results are read first: they are cleared only after the watch has synced, so one source is always filled.
         Set<URI> urls = new TreeSet<>(service.resolvedUrls());
-        KubernetesEndpointsWatch current = watch;
+        EndpointSliceWatch current = watch;
         if (current != null) {
             current.addresses(service.name()).forEach(address -> urls.add(service.podUrl(address)));
         }
@@ -112,7 +114,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
     @Override
     public synchronized void close() {
         executor.shutdownNow();
-        KubernetesEndpointsWatch current = watch;
+        EndpointSliceWatch current = watch;
         if (current != null) {
             current.close();
         }

@@ -34,7 +34,7 @@ class SpringCloudKubernetesIT {
             kind: Role
             metadata: {name: holdfast}
             rules:
-              - {apiGroups: [""], resources: [services, endpoints], verbs: [get, list, watch]}
+              - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
               - {apiGroups: [""], resources: [configmaps], verbs: [get], resourceNames: [settings, missing]}
             ---
             apiVersion: rbac.authorization.k8s.io/v1
@@ -58,7 +58,7 @@ class SpringCloudKubernetesIT {
     void discoverySurvivesApiServerOutagesAndConfigMapImportFailsFast(@TempDir Path directory) throws Exception {
         try (KubernetesControlPlane cluster = KubernetesControlPlane.start(directory)) {
             cluster.client().resourceList(RESOURCES).create();
-            publish(cluster, "{ip: 10.9.0.1}");
+            publish(cluster, "{addresses: [10.9.0.1]}");
             cluster.killApiServer();
             new ApplicationContextRunner()
                     .withUserConfiguration(ServiceDiscoveryConfiguration.class)
@@ -91,14 +91,14 @@ class SpringCloudKubernetesIT {
 
     private static void verifyUpdatesAcrossAnOutage(KubernetesControlPlane cluster, ServiceDirectory services)
             throws Exception {
-        publish(cluster, "{ip: 10.9.0.1}, {ip: 10.9.0.2}");
+        publish(cluster, "{addresses: [10.9.0.1]}, {addresses: [10.9.0.2]}");
         awaitHosts(services, hosts -> hosts.containsExactly("10.9.0.1", "10.9.0.2"));
 
         cluster.killApiServer();
         awaitHosts(services, hosts -> hosts.contains("10.9.0.1", "10.9.0.2", "127.0.0.1"));
 
         cluster.restartApiServer();
-        publish(cluster, "{ip: 10.9.0.3}");
+        publish(cluster, "{addresses: [10.9.0.3]}");
         awaitHosts(services, hosts -> hosts.containsExactly("10.9.0.3"));
         publish(cluster, "");
         awaitHosts(services, hosts -> hosts.isEmpty());
@@ -106,10 +106,11 @@ class SpringCloudKubernetesIT {
 
     private static void publish(KubernetesControlPlane cluster, String readyAddresses) {
         String endpoints = """
-                apiVersion: v1
-                kind: Endpoints
-                metadata: {name: localhost}
-                subsets: [{addresses: [%s], notReadyAddresses: [{ip: 10.9.0.99}], ports: [{name: http, port: 9000}]}]
+                apiVersion: discovery.k8s.io/v1
+                kind: EndpointSlice
+                metadata: {name: localhost, labels: {kubernetes.io/service-name: localhost}}
+                addressType: IPv4
+                endpoints: [{addresses: [10.9.0.99], conditions: {ready: false}}, %s]
                 """.formatted(readyAddresses);
         cluster.client().resource(endpoints).forceConflicts().serverSideApply();
     }
