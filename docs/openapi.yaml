@@ -6791,7 +6791,7 @@ paths:
       tags:
       - "Operations"
       summary: "Confirm a waiting step"
-      description: "Approves a step of a DR plan, or confirms a restart if the cluster has no restart hook."
+      description: "Approves a step of a DR plan, or confirms a restart that an operator performs."
       operationId: "confirmOperationStep"
       parameters:
       - name: "id"
@@ -13523,6 +13523,7 @@ components:
           enum:
           - "KEEP_PRIMARY"
           - "KEEP_RUNNING"
+          - "EXTERNAL_RESTART"
           - "WRITES_PAUSED"
           - "WRITES_FENCED"
           - "SYNCHRONIZE_SLOTS"
@@ -13647,7 +13648,7 @@ components:
           type: "string"
           minLength: 1
           maxLength: 4096
-          description: "Text required in the first 64 KiB of the body. Defaults to none."
+          description: "Text required in the first 64 KiB of the body, after gzip or deflate is decoded. Defaults to none."
         expectedPattern:
           type: "string"
           minLength: 1
@@ -13702,7 +13703,7 @@ components:
           - "null"
           minLength: 1
           maxLength: 4096
-          description: "Text required in the first 64 KiB of the body. Defaults to none."
+          description: "Text required in the first 64 KiB of the body, after gzip or deflate is decoded. Defaults to none."
         expectedPattern:
           type:
           - "string"
@@ -18101,6 +18102,9 @@ components:
           - "SWITCHOVER"
           - "IN_PLACE"
           description: "Whether a PostgreSQL primary switches over first or restarts in place. Defaults to `SWITCHOVER`."
+        external:
+          type: "boolean"
+          description: "Whether you restart each PostgreSQL server yourself, for example with its machine or pod. The operation waits until a server can be stopped, and then for your confirmation. Defaults to `false`."
       description: "Options for a rolling restart."
     RolloutPlan:
       type: "object"

@@ -30,6 +30,11 @@ public final class RestartCommand extends StartCommand {
     @Option(names = "--node", paramLabel = "ID", split = ",", description = "Restart only these nodes.")
     private List<String> nodes = new ArrayList<>();
 
+    @Option(
+            names = "--external",
+            description = "Restart each PostgreSQL server yourself when the operation asks for it, and then approve.")
+    private boolean external;
+
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason, recorded in the journal.")
     private @Nullable String reason;
 
@@ -46,7 +51,7 @@ public final class RestartCommand extends StartCommand {
     ObjectNode body() {
         ObjectNode body = Json.object().put("maxUnavailable", maxUnavailable).put("reason", reason);
         nodes.forEach(node -> body.withArrayProperty("nodes").add(node));
-        return body;
+        return external ? body.put("external", true) : body;
     }
 
     @Override

@@ -11,6 +11,7 @@ import com.jayway.jsonpath.JsonPath;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -75,6 +76,23 @@ class ServerRestartApiTest extends FailoverApiTestBase {
                         EventType.FAILOVER_COMPLETED,
                         EventType.NODE_RESTARTED,
                         EventType.OPERATION_SUCCEEDED);
+    }
+
+    @Test
+    void externalRestartHoldsTheClusterUntilItIsConfirmed() throws Exception {
+        awaitSteady();
+
+        OperationId id = acceptedOperationId(
+                postAs("operate", "/rolling-restart", "{\"external\": true, \"nodes\": [\"" + node("a") + "\"]}"));
+        reconcileUntil(() -> operation(id).state() == OperationState.WAITING_FOR_OPERATOR);
+
+        assertThat(CLUSTERS.primary(db).record().primaryState().primary()).isNotEqualTo(node("a"));
+        assertThat(CLUSTERS.primary(db).holds()).extracting(Hold::type).containsExactly(Hold.Type.EXTERNAL_RESTART);
+        postAs("operate", "/rolling-restart", "{}").andExpect(status().isConflict());
+        mvc.perform(withScope("operate", post("/api/v1/operations/" + id + "/confirm")))
+                .andExpect(status().isAccepted());
+        assertThat(awaitCompletion(id).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(isRestarted("a")).isFalse();
     }
 
     @Test

@@ -45,6 +45,13 @@ class HoldsTest {
     }
 
     @Test
+    void externalRestartDelaysOnlyTheParameterRollout() {
+        assertThat(held(Hold.Type.EXTERNAL_RESTART).rollsOut()).isFalse();
+        assertThat(held(Hold.Type.EXTERNAL_RESTART).switchOver(false, false)).isEmpty();
+        assertThat(held(Hold.Type.EXTERNAL_RESTART).failsOverAtOnce()).isTrue();
+    }
+
+    @Test
     void namesTheOperationAndTheRemedies() {
         assertThat(held(Hold.Type.KEEP_PRIMARY)
                         .switchOver(false, false)

@@ -20,6 +20,8 @@ public record Hold(@Identity Type type, @Identity String operation, String reaso
         KEEP_PRIMARY,
         /** Like {@code KEEP_PRIMARY}, and the primary does not restart either. */
         KEEP_RUNNING,
+        /** Servers are being restarted from outside, so a parameter rollout restarts none and does not switch over. */
+        EXTERNAL_RESTART,
         /** Clients cannot write, although the servers are healthy. This counts as an outage. */
         WRITES_PAUSED,
         /** The cluster is not meant to accept writes, so their rejection is no outage. */

@@ -4,7 +4,9 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.maintenance.decision.OperationPlan;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.platform.operation.Holds;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.StateChange;
@@ -50,7 +52,13 @@ public final class OperationCommands {
                         locks,
                         spec.parameters().asMap(),
                         ready.steps());
-                yield start(change, definition, caller);
+                Operation operation = start(change, definition, caller);
+                if (spec.parameters().external()) {
+                    Hold hold = new Hold(
+                            Hold.Type.EXTERNAL_RESTART, operation.id().toString(), "a server may stop at any time");
+                    Holds.publish(change, cluster, operation.id(), List.of(hold), caller);
+                }
+                yield operation;
             }
         };
     }

@@ -152,6 +152,7 @@ class OperationStartController {
                 .restartTimeout(request.restartTimeout())
                 .healthyTimeout(request.healthyTimeout())
                 .primary(request.primary())
+                .external(request.external())
                 .build();
         OperationSpec spec = new OperationSpec(OperationType.ROLLING_RESTART, Optional.empty(), parameters);
         return start(write, request, spec, change -> {

@@ -27,6 +27,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param healthyTimeout time then allowed for each node to receive traffic or replicate. Defaults to
  *     {@code holdfast.operations.healthy-timeout} ({@code 2m}).
  * @param primary whether a PostgreSQL primary switches over first or restarts in place. Defaults to {@code SWITCHOVER}.
+ * @param external whether you restart each PostgreSQL server yourself, for example with its machine or pod. The operation
+ *     waits until a server can be stopped, and then for your confirmation. Defaults to {@code false}.
  */
 public record RollingRestartRequest(
         @Min(1) @Max(1000) Integer maxUnavailable,
@@ -39,13 +41,15 @@ public record RollingRestartRequest(
         @Size(max = 1000) List<@NotNull NodeId> nodes,
         Optional<@DurationMin(millis = 1) @DurationMax(days = 1) Duration> restartTimeout,
         Optional<@DurationMin(millis = 1) @DurationMax(days = 1) Duration> healthyTimeout,
-        Optional<PrimaryRestart> primary) {
+        Optional<PrimaryRestart> primary,
+        Boolean external) {
 
     static final RollingRestartRequest EMPTY = new RollingRestartRequest(
-            1, Optional.empty(), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+            1, Optional.empty(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     public RollingRestartRequest {
         maxUnavailable = requireNonNullElse(maxUnavailable, 1);
         nodes = requireNonNullElse(nodes, List.of());
+        external = requireNonNullElse(external, false);
     }
 }

@@ -127,7 +127,8 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
 
     @Override
     public boolean requiresApproval() {
-        return kind == StepKind.RESTART && restartHook().isEmpty();
+        return kind == StepKind.EXTERNAL_RESTART
+                || (kind == StepKind.RESTART && restartHook().isEmpty());
     }
 
     /** A canceled drain enables the node again, and a restarted node that receives no traffic is withdrawn. */
@@ -183,7 +184,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
             // A node that was already in maintenance at planning time has no drain step.
             case DRAIN -> hasAdminState(AdminState.MAINTENANCE);
             case AWAIT_PEERS, ENABLE, WITHDRAW -> false;
-            case AWAIT_STANDBYS, SWITCH_OVER, RESTART_SERVER, AWAIT_REPLICATION -> false;
+            case AWAIT_STANDBYS, SWITCH_OVER, RESTART_SERVER, EXTERNAL_RESTART, AWAIT_REPLICATION -> false;
         };
     }
 
@@ -205,6 +206,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
             case SWITCH_OVER, AWAIT_HEALTHY -> requested.restartTimeout().orElse(timeouts.restartTimeout());
             // The restart times out first; the extra time is for submitting the request and observing the result.
             case RESTART_SERVER -> serverRestartTimeout().plus(timeouts.commandTimeout());
+            case EXTERNAL_RESTART -> requested.restartTimeout().orElse(timeouts.confirmationTimeout());
             case AWAIT_REPLICATION -> requested.healthyTimeout().orElse(timeouts.healthyTimeout());
             case AWAIT_TRAFFIC ->
                 rules.type() == OperationType.ENABLE

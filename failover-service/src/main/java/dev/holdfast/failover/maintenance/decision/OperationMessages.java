@@ -79,6 +79,13 @@ final class OperationMessages {
                             + " hook, so this step waits up to %s for an operator.")
                     .formatted(context.nodeId(), context.operation().id(), format(context.timeout()));
         }
+        if (context.kind() == StepKind.EXTERNAL_RESTART) {
+            return "Restart %s now, then confirm within %s with POST /api/v1/operations/%s/confirm."
+                    .formatted(
+                            context.nodeId(),
+                            format(context.timeout()),
+                            context.operation().id());
+        }
         Duration limit = context.kind() == StepKind.AWAIT_IDLE ? context.drainTimeout() : context.timeout();
         return "Waiting up to %s %s.".formatted(format(limit), context.kind().waitDescription());
     }
@@ -95,7 +102,7 @@ final class OperationMessages {
                 ("Cannot verify that %s is drained after %s: %s. Repair or remove the gateway, or repeat the"
                                 + " operation with force=true.")
                         .formatted(id, timeout, describePendingGateways(context));
-            case RESTART ->
+            case RESTART, EXTERNAL_RESTART ->
                 context.restartHook().isPresent()
                         ? "The restart hook did not report within %s that the old process exited: %s."
                                 .formatted(timeout, lastRestartResult(context))
@@ -206,10 +213,12 @@ final class OperationMessages {
                     : steps.getLast().detail();
         }
         long servers = steps.stream()
-                .filter(step -> StepKind.of(step) == StepKind.RESTART_SERVER && step.state() == StepState.SUCCEEDED)
+                .filter(step -> StepKind.of(step) == StepKind.AWAIT_REPLICATION && step.state() == StepState.SUCCEEDED)
                 .count();
         if (servers > 0) {
-            return "%d PostgreSQL servers were restarted one at a time and are replicating.".formatted(servers);
+            return servers == 1
+                    ? "The PostgreSQL server was restarted and is replicating."
+                    : "%d PostgreSQL servers were restarted one at a time and are replicating.".formatted(servers);
         }
         long restarted = steps.stream()
                 .filter(step -> StepKind.of(step) == StepKind.RESTART && step.state() == StepState.SUCCEEDED)

@@ -22,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param restartTimeout how long to wait for a node to restart, and again for it to pass its health checks
  * @param healthyTimeout how long to wait for a restarted node to receive traffic or to replicate
  * @param primary how to restart the primary; set only for restarts in a PostgreSQL cluster
+ * @param external whether the caller restarts each PostgreSQL server, and confirms that
  */
 @RecordBuilder
 public record OperationParameters(
@@ -32,13 +33,15 @@ public record OperationParameters(
         Optional<Duration> timeout,
         Optional<Duration> restartTimeout,
         Optional<Duration> healthyTimeout,
-        Optional<PrimaryRestart> primary) {
+        Optional<PrimaryRestart> primary,
+        Boolean external) {
 
     private static final JsonMapper MAPPER = HoldfastJson.tolerantMapper();
 
     public OperationParameters {
         // Fields absent from stored JSON are passed as null.
         nodes = List.copyOf(requireNonNullElse(nodes, List.of()));
+        external = requireNonNullElse(external, false);
     }
 
     /** Returns the form stored in the operation, which contains only JSON values. */

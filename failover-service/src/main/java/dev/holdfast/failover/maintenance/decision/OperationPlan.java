@@ -64,6 +64,12 @@ public sealed interface OperationPlan {
                     "%s has no primary.".formatted(cluster),
                     List.of(new FieldError("primary", "applies only to PostgreSQL clusters; omit it")));
         }
+        if (spec.parameters().external()) {
+            return new Rejected(
+                    ProblemCode.VALIDATION_FAILED,
+                    "%s has no PostgreSQL servers.".formatted(cluster),
+                    List.of(new FieldError("external", "applies only to PostgreSQL clusters; omit it")));
+        }
         List<Node> nodes = spec.targetNodes(snapshot);
         if (nodes.isEmpty()) {
             return Rejected.of(

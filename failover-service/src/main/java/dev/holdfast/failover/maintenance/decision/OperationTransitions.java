@@ -82,6 +82,9 @@ final class OperationTransitions {
                 .add(StepGuard.SERVER_RESTART_ABORTED, FAILED, "the restart is no longer pending")
                 .add(StepGuard.BECAME_PRIMARY, FAILED, "restarting the node now would interrupt writes")
                 .add(StepGuard.TIMED_OUT, FAILED, "the restart request was not accepted");
+        table.of(StepKind.EXTERNAL_RESTART)
+                .add(StepGuard.BECAME_PRIMARY, FAILED, "restarting the node now would interrupt writes")
+                .add(StepGuard.TIMED_OUT, FAILED, "the restart was not confirmed in time");
         table.of(StepKind.AWAIT_REPLICATION)
                 .add(StepGuard.IS_REPLICATING, SUCCEEDED, "the next server can be stopped")
                 .add(StepGuard.STOPPING, SKIPPED, "the node will resume replication when it can")

@@ -88,7 +88,7 @@ final class PostgresRestartPlanner {
             List<StepKind> kinds = Stream.of(
                             StepKind.AWAIT_STANDBYS,
                             StepKind.SWITCH_OVER,
-                            StepKind.RESTART_SERVER,
+                            spec.parameters().external() ? StepKind.EXTERNAL_RESTART : StepKind.RESTART_SERVER,
                             StepKind.AWAIT_REPLICATION)
                     .filter(kind -> switchOver || kind != StepKind.SWITCH_OVER)
                     .toList();

@@ -29,7 +29,7 @@ final class StepActions {
             }
             case SWITCH_OVER -> switchOver(context, node);
             case RESTART_SERVER -> restartServer(context, node);
-            case AWAIT_PEERS, AWAIT_TRAFFIC, AWAIT_STANDBYS, AWAIT_REPLICATION -> Optional.empty();
+            case AWAIT_PEERS, AWAIT_TRAFFIC, AWAIT_STANDBYS, EXTERNAL_RESTART, AWAIT_REPLICATION -> Optional.empty();
         };
     }
 

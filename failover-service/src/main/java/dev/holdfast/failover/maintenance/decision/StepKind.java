@@ -35,6 +35,8 @@ public enum StepKind {
     SWITCH_OVER("until another node is the primary"),
     /** Restarts PostgreSQL through the node's agent. */
     RESTART_SERVER("until the server has been restarted"),
+    /** Waits until the caller confirms that it has restarted PostgreSQL. */
+    EXTERNAL_RESTART("until the restart of the server is confirmed"),
     /** Waits until the node replicates again and the desired synchronous quorum is guaranteed. */
     AWAIT_REPLICATION("until the node replicates and the desired synchronous quorum is guaranteed");
 

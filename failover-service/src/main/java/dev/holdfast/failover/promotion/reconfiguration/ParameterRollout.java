@@ -137,6 +137,12 @@ public record ParameterRollout(FailoverConditions conditions) {
                 .findFirst();
     }
 
+    private boolean isRestarting() {
+        return NodeMaintenancePlanner.isRestarting(conditions.record())
+                || Hold.find(conditions.snapshot().holds(), Hold.Type.EXTERNAL_RESTART)
+                        .isPresent();
+    }
+
     private Optional<Hold> blockingHold() {
         List<Hold> holds = conditions.snapshot().holds();
         return needsRestartInPlace() ? Hold.againstRestart(holds) : Hold.againstSwitchover(holds);
@@ -154,7 +160,7 @@ public record ParameterRollout(FailoverConditions conditions) {
                         known.stage() == Stage.RUNNING && known.digest().equals(digest));
         if (running.isEmpty()
                 || record.phase() != FailoverPhase.STEADY
-                || NodeMaintenancePlanner.isRestarting(record)
+                || isRestarting()
                 || !awaitsPrimaryRestart()
                 || !conditions.isFullyRecovered()) {
             return List.of();
@@ -337,7 +343,7 @@ public record ParameterRollout(FailoverConditions conditions) {
         PrimaryRecord record = conditions.record();
         boolean quorumStable =
                 record.primaryState().guaranteed().equals(record.primaryState().desired());
-        if (!quorumStable || NodeMaintenancePlanner.isRestarting(record)) {
+        if (!quorumStable || isRestarting()) {
             return Optional.empty();
         }
         for (NodeId node : standbys()) {

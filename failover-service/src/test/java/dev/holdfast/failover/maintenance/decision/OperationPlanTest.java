@@ -44,6 +44,7 @@ class OperationPlanTest {
 
     private SyncQuorum guaranteed = new SyncQuorum(1, Set.of(STANDBY, THIRD));
     private List<Hold> holds = List.of();
+    private boolean external;
     private RestartOptions parameters = new RestartOptions(Optional.empty(), Optional.empty());
 
     @ParameterizedTest
@@ -101,6 +102,14 @@ class OperationPlanTest {
                         "switch-over pg-1",
                         "restart-server pg-1",
                         "await-replication pg-1");
+    }
+
+    @Test
+    void leavesOnlyTheRestartItselfToTheCallerOfAnExternalRestart() {
+        external = true;
+        assertThat(steps(restart(Optional.of(PRIMARY), false)))
+                .containsExactly(
+                        "await-standbys pg-1", "switch-over pg-1", "external-restart pg-1", "await-replication pg-1");
     }
 
     @Test
@@ -207,7 +216,8 @@ class OperationPlanTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                parameters.primary())),
+                                parameters.primary(),
+                                external)),
                 cluster);
     }
 

@@ -54,9 +54,10 @@ class OperationStatesDocumentTest {
     @Test
     void everyStepCanSucceedAndTimesOutLast() {
         for (StepKind kind : StepKind.values()) {
-            assertThat(OperationTransitions.of(kind))
-                    .extracting(StepTransition::to)
-                    .contains(StepState.SUCCEEDED);
+            // Only a confirmation completes an external restart.
+            assertThat(OperationTransitions.of(kind).stream()
+                            .anyMatch(transition -> transition.to() == StepState.SUCCEEDED))
+                    .isEqualTo(kind != StepKind.EXTERNAL_RESTART);
             assertThat(OperationTransitions.of(kind))
                     .extracting(StepTransition::guard)
                     .doesNotHaveDuplicates()

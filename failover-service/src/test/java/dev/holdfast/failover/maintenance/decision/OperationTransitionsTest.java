@@ -66,7 +66,11 @@ class OperationTransitionsTest {
     private static final Revision CHANGED = new Revision(7);
     private static final SyncQuorum SYNCHRONOUS = new SyncQuorum(1, Set.of(NODE, SimulatedCluster.node(3)));
     private static final Set<StepKind> SERVER_STEPS = EnumSet.of(
-            StepKind.AWAIT_STANDBYS, StepKind.SWITCH_OVER, StepKind.RESTART_SERVER, StepKind.AWAIT_REPLICATION);
+            StepKind.AWAIT_STANDBYS,
+            StepKind.SWITCH_OVER,
+            StepKind.RESTART_SERVER,
+            StepKind.EXTERNAL_RESTART,
+            StepKind.AWAIT_REPLICATION);
 
     /** The inputs of one test case. The defaults trigger no transition. */
     private static final class Inputs {
@@ -256,7 +260,7 @@ class OperationTransitionsTest {
             case AWAIT_PEERS, DRAIN, AWAIT_TRAFFIC, WITHDRAW -> AdminState.ENABLED;
             case AWAIT_IDLE, MAINTENANCE -> AdminState.DRAINING;
             case RESTART, AWAIT_HEALTHY, ENABLE -> AdminState.MAINTENANCE;
-            case AWAIT_STANDBYS, SWITCH_OVER, RESTART_SERVER, AWAIT_REPLICATION -> AdminState.ENABLED;
+            case AWAIT_STANDBYS, SWITCH_OVER, RESTART_SERVER, EXTERNAL_RESTART, AWAIT_REPLICATION -> AdminState.ENABLED;
         };
         switch (transition.guard()) {
             case NODE_DELETED -> inputs.nodeExists = false;

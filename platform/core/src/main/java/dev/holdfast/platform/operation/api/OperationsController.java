@@ -95,7 +95,7 @@ class OperationsController {
     @Operation(
             operationId = "confirmOperationStep",
             summary = "Confirm a waiting step",
-            description = "Approves a step of a DR plan, or confirms a restart if the cluster has no restart hook.")
+            description = "Approves a step of a DR plan, or confirms a restart that an operator performs.")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> confirm(
             @PathVariable OperationId id,
