@@ -1,29 +1,31 @@
 # Builds every Holdfast image. Use deploy/build-images or `docker compose build`; see docs/guides/images.md.
 # The syntax is limited to what both BuildKit and the classic builder accept.
-ARG JDK_IMAGE=eclipse-temurin:25-jdk
-ARG JRE_IMAGE=eclipse-temurin:25-jre
-ARG POSTGRES_IMAGE=postgres:18-trixie
+ARG JDK_IMAGE=eclipse-temurin:25.0.3_9-jdk-noble
+ARG JRE_IMAGE=eclipse-temurin:25.0.3_9-jre-noble
+ARG POSTGRES_IMAGE=postgres:18.6-trixie
 
+# The jars are portable, so these two stages need no emulation. The classic builder does not set BUILDPLATFORM.
 # Selects Maven's input, so that other changes do not invalidate the cached build.
-FROM ${JDK_IMAGE} AS sources
+FROM --platform=${BUILDPLATFORM:-linux} ${JDK_IMAGE} AS sources
 WORKDIR /context
 COPY . ./
 RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main \
     docs/openapi.yaml docs/runbooks docs/getting-started docs/guides docs/concepts docs/reference /source
 
-FROM ${JDK_IMAGE} AS build
+FROM --platform=${BUILDPLATFORM:-linux} ${JDK_IMAGE} AS build
 COPY deploy/images/prepare-base /usr/local/sbin/
 RUN prepare-base
 WORKDIR /source
 COPY --from=sources /source ./
 RUN set -e; \
     modules="gateway-service health-service failover-service region-service node-agent"; \
-    ./mvnw -B -ntp -q -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),cli" -am package; \
+    ./mvnw -B -ntp -q -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),kubernetes-controller" -am package; \
     for module in $modules; do \
       java -Djarmode=tools -jar "$module/target/$module.jar" extract --layers \
         --application-filename application.jar --destination "/layers/$module"; \
     done; \
     mkdir /layers/cli; cp -r cli/target/cli.jar cli/target/lib /layers/cli; \
+    mkdir /layers/controller; cp -r kubernetes-controller/target/*.jar kubernetes-controller/target/lib /layers/controller; \
     javac -d /layers/sample-node quickstart-launcher/src/main/java/dev/holdfast/quickstart/node/SampleNode.java; \
     rm -rf ./*/target
 
@@ -39,10 +41,19 @@ ENV BIND_ADDRESS=0.0.0.0
 USER 10001:10001
 ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "dev.holdfast.quickstart.node.SampleNode"]
 
+# The chart's controller, which is idle most of the time.
+FROM jre AS kubernetes-controller
+COPY --from=build /layers/controller/ ./
+LABEL org.opencontainers.image.title="Holdfast kubernetes-controller"
+USER 10001:10001
+ENTRYPOINT ["java", "-Xms16m", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", \
+  "-Dsun.net.inetaddr.ttl=2", "-Dsun.net.inetaddr.negative.ttl=1", "-jar", "kubernetes-controller.jar"]
+
 # node-agent with PostgreSQL and pgBackRest. The bundled store and the generation of secrets use this image too.
 FROM ${POSTGRES_IMAGE} AS node-agent
 COPY deploy/images/prepare-base /usr/local/sbin/
-RUN prepare-base pgbackrest openssl
+ARG PGBACKREST_VERSION
+RUN prepare-base "pgbackrest${PGBACKREST_VERSION:+=$PGBACKREST_VERSION-*}" openssl
 COPY --from=jre /opt/java /opt/java
 ENV PATH=/opt/java/openjdk/bin:$PATH \
     HOLDFAST_COMPONENT=node-agent \

@@ -37,6 +37,7 @@
     <module>region-service</module>
     <module>testing/simulation</module>
     <module>cli</module>
+    <module>kubernetes-controller</module>
     <module>quickstart-launcher</module>
     <module>testing/end-to-end</module>
   </modules>

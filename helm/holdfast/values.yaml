@@ -3,7 +3,7 @@
 image:
   # Required. Where deploy/build-images pushed the images, such as registry.example.com/holdfast.
   registry: ""
-  # Defaults to the chart's appVersion.
+  # Defaults to the chart's appVersion. Each image has its own digest, so set those in the `image` of each component.
   tag: ""
   pullPolicy: IfNotPresent
   # Names of image pull Secrets.
@@ -11,6 +11,9 @@ image:
 
 # Prefix of all resource names. Defaults to RELEASE-holdfast, or RELEASE if that contains "holdfast".
 fullnameOverride: ""
+
+# Labels for every object and pod.
+commonLabels: {}
 
 auth:
   # A Secret with the files that deploy/generate-secrets writes. If empty, the chart generates one and keeps it.
@@ -85,8 +88,8 @@ clusters: {}
 postgresClusters: {}
 
 # IDs of the clusters that may lose all serving nodes, all routes, a listener, published names or backup settings, and
-# of the DR plans that may lose steps, and of either that may be deleted while in use. Use --set for one upgrade, so that
-# later mistakes are still rejected.
+# of the DR plans that may lose steps, and of either that may be deleted while in use. holdfast-store lets the bundled
+# store be replaced. Use --set for one upgrade, so that later mistakes are still rejected. A rollback confirms nothing.
 confirmRemovals: []
 
 # DR plans by ID, each as the body of PUT /api/v1/dr-plans/{id}.
@@ -167,10 +170,11 @@ postgresDefaults:
   requireTls: true
   # Whether the superuser holdfast can log in through the listeners. Without tls.enabled, it always can.
   superuserAccess: false
-  # How long a terminating primary waits for its switchover.
+  # How long a primary whose pod is deleted or evicted waits for its switchover.
   switchoverTimeoutSeconds: 60
   # Allow for a second copy of the data: a clone keeps the previous data directory for a day. A restore or a backup
   # verification needs space for one more. The size can be raised if the storage class allows volume expansion.
+  # Another className applies only to new claims.
   storage: {size: 10Gi, className: ""}
   resources:
     requests: {cpu: 100m, memory: 512Mi}
@@ -220,18 +224,21 @@ store:
     limits: {memory: 1Gi}
   pod: {}
 
-# Each component takes `config`, which becomes its application.yaml (see docs/reference/configuration.md), and `pod`,
-# which is merged over the top-level `pod`.
+# Each service takes `config`, which becomes its application.yaml (see docs/reference/configuration.md), `pod`, which
+# is merged over the top-level `pod`, and `image`, a complete reference such as NAME@sha256:DIGEST.
 
 # gateway-service: HTTP and PostgreSQL traffic, the API, Swagger UI and the console.
 gateway:
   replicas: 1
+  image: ""
   resources:
     requests: {cpu: 200m, memory: 512Mi}
     limits: {memory: 1Gi}
   config: {}
   pod: {}
-  # HTTP traffic. All three Services also accept externalTrafficPolicy and loadBalancerSourceRanges.
+  # HTTP traffic. All three Services also accept labels, nodePort, clusterIP, externalIPs, externalTrafficPolicy,
+  # internalTrafficPolicy, ipFamilies, ipFamilyPolicy, loadBalancerClass, loadBalancerIP, loadBalancerSourceRanges,
+  # sessionAffinity and trafficDistribution.
   service: {type: ClusterIP, port: 80, annotations: {}}
   # With `tlsSecret`, a Secret of type kubernetes.io/tls, that Service also serves HTTPS. Its HTTP port then redirects
   # to HTTPS, except for routes that set allowHttp. A renewed certificate is used without a restart.
@@ -240,6 +247,7 @@ gateway:
   # The API, Swagger UI and the console. Keep it private.
   controlService: {type: ClusterIP, port: 9000, annotations: {}}
   # The listeners of all PostgreSQL clusters. `extraPorts` adds those of clusters that you declare through the API.
+  # In place of nodePort, it takes nodePorts, such as {"5432": 30432}.
   postgresService: {type: ClusterIP, extraPorts: [], annotations: {}}
   # How long a terminating gateway keeps serving while load balancers remove it and HTTP clients reconnect.
   shutdownDelaySeconds: 10
@@ -267,6 +275,7 @@ sqlGateway:
 health:
   # An odd number: a verdict requires a majority of the observers.
   replicas: 1
+  image: ""
   resources:
     requests: {cpu: 100m, memory: 384Mi}
     limits: {memory: 768Mi}
@@ -276,6 +285,7 @@ health:
 # failover-service: failovers, switchovers and other operations.
 failover:
   replicas: 1
+  image: ""
   resources:
     requests: {cpu: 100m, memory: 384Mi}
     limits: {memory: 768Mi}
@@ -285,13 +295,26 @@ failover:
 # region-service: topology, deployments and the journal.
 region:
   replicas: 1
+  image: ""
   resources:
     requests: {cpu: 100m, memory: 384Mi}
     limits: {memory: 768Mi}
   config: {}
   pod: {}
 
-# Settings for every pod.
+# kubernetes-controller: applies the declarations, and creates, replaces and removes the pods of the databases and the
+# store. Traffic and failover do not depend on it.
+controller:
+  image: ""
+  # Lets Helm fail at once, with the reason, if a revision cannot take effect. This needs two permissions that the role
+  # `admin` of a namespace cannot grant. With false, Helm waits until its timeout, and only the log has the reason.
+  writeStatus: true
+  resources:
+    requests: {cpu: 20m, memory: 128Mi}
+    limits: {memory: 384Mi}
+  pod: {}
+
+# Settings for every pod. Also accepts dnsPolicy, dnsConfig, hostAliases, runtimeClassName and schedulerName.
 pod:
   annotations: {}
   labels: {}
@@ -318,6 +341,9 @@ pod:
   env: []
   volumes: []
   volumeMounts: []
+  # More containers. A sidecar runs for as long as the main container, and its readiness counts for the pod.
+  sidecars: []
+  initContainers: []
 
 # Allows one voluntary disruption at a time in each service and each PostgreSQL cluster.
 podDisruptionBudget:
@@ -365,7 +391,7 @@ grafanaDashboards:
   # Such as the sidecar's folder annotation.
   annotations: {}
 
-# Optional uses of the Kubernetes API. Each adds only the permissions that it needs.
+# Optional uses of the Kubernetes API by the services. Each adds only the permissions that it needs.
 kubernetes:
   # The name of a ConfigMap that the services read through the API at startup. With it, they cannot start while the
   # API server is down.

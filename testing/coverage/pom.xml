@@ -72,6 +72,11 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
+      <artifactId>kubernetes-controller</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
       <artifactId>quickstart-launcher</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -19,7 +19,13 @@ app.kubernetes.io/component: {{ . }}
 {{- end }}
 {{- end }}
 
-{{/* Name, namespace and labels, in that order. Optional: `suffix`, `namespace`. */}}
+{{/* Not empty if an object has the labels of this release. Takes a list: the chart's context and the object. */}}
+{{- define "holdfast.isOfRelease" }}
+  {{- $labels := (last .).metadata.labels | default dict }}
+  {{- if and (eq (get $labels "app.kubernetes.io/name") "holdfast") (eq (get $labels "app.kubernetes.io/instance") (first .).Release.Name) }}true{{ end }}
+{{- end }}
+
+{{/* Name, namespace and labels, in that order. Optional: `suffix`, `namespace`, `labels`. */}}
 {{- define "holdfast.metadata" -}}
 name: {{ include "holdfast.name" . }}{{ with .suffix }}-{{ . }}{{ end }}
 namespace: {{ .namespace | default .root.Release.Namespace | quote }}
@@ -27,6 +33,16 @@ labels:
   {{- include "holdfast.selector" . | nindent 2 }}
   app.kubernetes.io/version: {{ .root.Chart.AppVersion | quote }}
   app.kubernetes.io/managed-by: {{ .root.Release.Service }}
+  {{- with merge dict (.labels | default dict) (.root.Values.commonLabels | default dict) }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+{{- end }}
+
+{{/* An image reference. Takes `image`, its name below image.registry, and `values` with `image` and `postgresVersion`. */}}
+{{- define "holdfast.image" }}
+  {{- $tag := .root.Values.image.tag | default .root.Chart.AppVersion }}
+  {{- with .values.postgresVersion }}{{ $tag = printf "%s-pg%d" $tag (int .) }}{{ end }}
+  {{- .values.image | default (printf "%s/%s:%s" .root.Values.image.registry .image $tag) }}
 {{- end }}
 
 {{/* The API port of each service. */}}

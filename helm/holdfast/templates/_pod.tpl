@@ -1,5 +1,5 @@
 {{/*
-The metadata and spec of a single-container pod that satisfies the restricted Pod Security profile. Takes:
+The metadata and spec of a pod that satisfies the restricted Pod Security profile. Takes:
   values       the component's values: `pod`, `resources`, `image` and `postgresVersion`, all optional
   image        the image's name below image.registry
   config       optional: the content of the component's ConfigMap, which is then mounted
@@ -9,14 +9,14 @@ The metadata and spec of a single-container pod that satisfies the restricted Po
 {{- define "holdfast.pod" -}}
 {{- $image := .root.Values.image }}
 {{- /* Helm removes a key that is set to null. */}}
-{{- $empty := dict "labels" dict "annotations" dict "env" list "volumes" list "volumeMounts" list }}
+{{- $empty := dict "labels" dict "annotations" dict "env" list "volumes" list "volumeMounts" list "sidecars" list "initContainers" list }}
 {{- $pod := mustMergeOverwrite $empty (deepCopy .root.Values.pod) (.values.pod | default dict) }}
 {{- $certificate := and .root.Values.tls.enabled .certificate }}
 {{- $own := include .template . | fromYaml }}
 {{- with $own.Error }}{{ fail . }}{{ end -}}
 metadata:
   labels:
-    {{- merge (include "holdfast.selector" . | fromYaml) ($own.labels | default dict) $pod.labels | toYaml | nindent 4 }}
+    {{- merge (include "holdfast.selector" . | fromYaml) ($own.labels | default dict) $pod.labels (.root.Values.commonLabels | default dict) | toYaml | nindent 4 }}
   {{- $annotations := $pod.annotations }}
   {{- with .config }}
     {{- $annotations = merge (dict "checksum/config" (toYaml . | sha256sum)) $annotations }}
@@ -28,7 +28,7 @@ spec:
   enableServiceLinks: false
   automountServiceAccountToken: {{ dig "automountServiceAccountToken" (hasKey $own.spec "serviceAccountName") $own.spec }}
   {{- omit $own.spec "automountServiceAccountToken" | toYaml | nindent 2 }}
-  {{- range $key, $value := pick $pod "securityContext" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+  {{- range $key, $value := pick $pod "securityContext" "nodeSelector" "tolerations" "affinity" "priorityClassName" "dnsPolicy" "dnsConfig" "hostAliases" "runtimeClassName" "schedulerName" }}
   {{- if $value }}
   {{- dict $key $value | toYaml | nindent 2 }}
   {{- end }}
@@ -55,14 +55,21 @@ spec:
         matchLabels:
           {{- include "holdfast.selector" $ | nindent 10 }}
     {{- end }}
-  {{- $tag := $image.tag | default .root.Chart.AppVersion }}
+  {{- $initContainers := list }}
+  {{- range $pod.sidecars }}
+    {{- /* In this form, a sidecar starts first, outlives a switchover at shutdown, and lets a Job complete. */}}
+    {{- $initContainers = append $initContainers (merge (dict "restartPolicy" "Always") .) }}
+  {{- end }}
+  {{- with concat $initContainers $pod.initContainers }}
+  initContainers:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
   {{- $env := concat ($own.container.env | default list) $pod.env }}
   {{- with .values.postgresVersion }}
-    {{- $tag = printf "%s-pg%d" $tag (int .) }}
     {{- $env = append $env (dict "name" "REQUIRED_PG_MAJOR" "value" (int . | toString)) }}
   {{- end }}
   containers:
-    - image: {{ .values.image | default (printf "%s/%s:%s" $image.registry .image $tag) | quote }}
+    - image: {{ include "holdfast.image" . | quote }}
       imagePullPolicy: {{ $image.pullPolicy }}
       terminationMessagePolicy: FallbackToLogsOnError
       securityContext:

@@ -172,7 +172,7 @@ spec:
     {{- fail "sites need store.external, or store.highlyAvailable with store.nodes whose regions are three different sites" }}
   {{- end }}
   {{- if gt (dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace (print $fullname "-store-ha")) | int) 1 }}
-    {{- fail (printf "sites do not move the data of the store; export a control-plane snapshot, and delete the StatefulSet %s-store-ha and its claims first (see docs/guides/several-kubernetes-clusters.md)" $fullname) }}
+    {{- fail (printf "sites do not move the data of the store; export a control-plane snapshot, and delete the Deployment %s-controller, the StatefulSet %s-store-ha and its claims first (see docs/guides/several-kubernetes-clusters.md)" $fullname $fullname) }}
   {{- end }}
   {{- if $values.gateway.autoscaling.enabled }}
     {{- fail "gateway.autoscaling.enabled must be false with sites, because the other sites list each gateway; set gateway.replicas" }}

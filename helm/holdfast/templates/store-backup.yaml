@@ -24,7 +24,7 @@ volumes:
 {{- end }}
 
 {{- if and .Values.store.backup.claim (not (include "holdfast.isWitness" .)) }}
-{{- $job := dict "root" . "component" "store-backup" "values" dict "certificate" "client" "image" "node-agent" "template" "holdfast.storeBackup.pod" }}
+{{- $job := dict "root" . "component" "store-backup" "values" (pick .Values.store "image" "postgresVersion") "certificate" "client" "image" "node-agent" "template" "holdfast.storeBackup.pod" }}
 {{- $name := include "holdfast.name" $job }}
 {{- if gt (len $name) 52 }}
   {{- fail (printf "store.backup: the name %s exceeds 52 characters; set a shorter fullnameOverride" $name) }}

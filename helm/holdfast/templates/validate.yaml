@@ -82,7 +82,7 @@
   {{- end }}
 {{- end }}
 
-{{- range $key, $component := pick .Values "gateway" "health" "failover" "region" "store" }}
+{{- range $key, $component := pick .Values "gateway" "health" "failover" "region" "store" "controller" }}
   {{- include "holdfast.validateResources" (list $key $component.resources) }}
 {{- end }}
 {{- include "holdfast.validateResources" (list "sqlGateway" (mustMergeOverwrite (deepCopy .Values.gateway.resources) .Values.sqlGateway.resources)) }}
@@ -90,6 +90,11 @@
 {{- $fullname := include "holdfast.fullname" . }}
 {{- if not (regexMatch "^[a-z][-a-z0-9]{0,39}$" $fullname) }}
   {{- fail (printf "the name prefix must be a DNS label of at most 40 characters that starts with a letter (got %q); set fullnameOverride" $fullname) }}
+{{- end }}
+{{- range $name, $_ := .Values.commonLabels }}
+  {{- if regexMatch "^(app.kubernetes.io/(name|instance|component|version|managed-by)|holdfast.dev/.*)$" $name }}
+    {{- fail (printf "commonLabels must not have %s, which the chart sets" $name) }}
+  {{- end }}
 {{- end }}
 {{- if or .Values.site .Values.sites }}
   {{- include "holdfast.validateSites" . }}
@@ -121,10 +126,6 @@
   {{- /* Only an external store has this variable. */}}
   {{- if and .highlyAvailable (lookup "apps/v1" "Deployment" $.Release.Namespace (print $fullname "-failover") | toJson | contains "HOLDFAST_STORE_USERNAME") }}
     {{- fail (printf "store.highlyAvailable does not move the data of the external store; export a control-plane snapshot and delete the Deployment %s-failover first (see docs/guides/highly-available-store.md)" $fullname) }}
-  {{- end }}
-  {{- $other := print $fullname (empty .highlyAvailable | ternary "-store-ha" "-store") }}
-  {{- if and (not .external.url) (lookup "apps/v1" "StatefulSet" $.Release.Namespace $other) }}
-    {{- fail (printf "changing store.highlyAvailable does not move the data; export a control-plane snapshot and delete the StatefulSet %s first (see docs/guides/highly-available-store.md)" $other) }}
   {{- end }}
 {{- end }}
 {{- if and .Values.prometheusRule.enabled (not .Values.serviceMonitor.enabled) }}
@@ -269,6 +270,45 @@
   {{- range include "holdfast.listeners" . | fromYaml }}
     {{- if eq (int .) 8443 }}
       {{- fail "gateway.https.tlsSecret needs port 8443, which a PostgreSQL listener uses; choose another port for the listener" }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- /* The controller protects these too, but a refusal here changes nothing and leaves no revision in the history. */}}
+{{- $sets := include "holdfast.agentSets" . | fromYaml }}
+{{- if not (or .Values.store.highlyAvailable .Values.store.external.url) }}
+  {{- $_ := set $sets "store" .Values.store }}
+{{- end }}
+{{- range $live := (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
+  {{- $labels := $live.metadata.labels | default dict }}
+  {{- $component := get $labels "app.kubernetes.io/component" }}
+  {{- if not (and (include "holdfast.isOfRelease" (list $ $live)) (regexMatch "^(pg-.*|store|store-ha)$" $component)) }}{{ continue }}{{ end }}
+  {{- $isStore := hasPrefix "store" $component }}
+  {{- $id := $isStore | ternary "holdfast-store" (trimPrefix "pg-" $component) }}
+  {{- $key := $isStore | ternary "store" (print "postgresClusters." $id) }}
+  {{- if ne $live.metadata.name (print $fullname "-" $component) }}
+    {{- fail (printf "fullnameOverride must remain %s, because node addresses contain it" (trimSuffix (print "-" $component) $live.metadata.name)) }}
+  {{- end }}
+  {{- with get $sets $component }}
+    {{- $current := (first $live.spec.volumeClaimTemplates).spec.resources.requests.storage }}
+    {{- if lt (include "holdfast.quantity" .storage.size | float64) (include "holdfast.quantity" $current | float64) }}
+      {{- fail (printf "%s.storage.size must be at least %s, because volumes cannot shrink (got %s)" $key $current .storage.size) }}
+    {{- end }}
+    {{- /* While a rollout is incomplete, the live version may be the mistake that this upgrade corrects. */}}
+    {{- $replicas := int $live.spec.replicas }}
+    {{- $isRolledOut := and $replicas (eq $replicas (int $live.status.readyReplicas)) (eq $replicas (int $live.status.updatedReplicas)) }}
+    {{- $version := .postgresVersion }}
+    {{- range (first $live.spec.template.spec.containers).env }}
+      {{- if and $isRolledOut (eq .name "REQUIRED_PG_MAJOR") $version (ne (int .value) (int $version)) }}
+        {{- fail (printf "%s.postgresVersion must remain %s, the version of its data (got %v); for a major upgrade, add a cluster with upgradeFrom" $key .value $version) }}
+      {{- end }}
+    {{- end }}
+  {{- else }}
+    {{- if has $id $.Values.confirmRemovals }}
+    {{- else if $isStore }}
+      {{- fail "changing store.highlyAvailable or store.external does not move the data; restore the values, or export a control-plane snapshot and list holdfast-store in confirmRemovals (see docs/guides/highly-available-store.md)" }}
+    {{- else if $live.status.readyReplicas }}
+      {{- fail (printf "%s is running, but is missing from the values; restore it, or list %s in confirmRemovals" $key $id) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -63,7 +63,7 @@ volumes:
 
 {{- if not (include "holdfast.isWitness" .) }}
 {{- /* The observers' certificate lets the test log in as holdfast_monitor. */}}
-{{- $test := dict "root" . "component" "test" "values" dict "certificate" "health" "image" "node-agent" "template" "holdfast.test.pod" }}
+{{- $test := dict "root" . "component" "test" "values" (pick .Values.store "image" "postgresVersion") "certificate" "health" "image" "node-agent" "template" "holdfast.test.pod" }}
 {{- $pod := include "holdfast.pod" $test | fromYaml }}
 {{- $_ := merge $pod.metadata (include "holdfast.metadata" $test | fromYaml) }}
 {{- $_ := set $pod.metadata.annotations "helm.sh/hook" "test" }}

@@ -95,7 +95,7 @@ public final class Holdfast {
     }
 
     /** Runs one command, and returns its exit code. */
-    static int run(Environment environment, String... arguments) {
+    public static int run(Environment environment, String... arguments) {
         Terminal terminal = environment.terminal();
         // Checked before parsing, because picocli's error message would repeat the token.
         if (Stream.of(arguments).anyMatch(argument -> argument.equals("--token") || argument.startsWith("--token="))) {

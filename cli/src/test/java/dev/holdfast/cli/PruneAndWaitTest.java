@@ -129,8 +129,6 @@ class PruneAndWaitTest {
         cli.input = DATABASE;
         cli.on("GET /clusters/db", 503, "{'title': 'Starting'}")
                 .on("GET /clusters/db", database(6, "TRUE", "APPLIED"))
-                .on("PUT /clusters/db", 409, "{'title': 'Primary', 'code': 'node-is-primary'}")
-                .on("GET /clusters/db", database(6, "TRUE", "APPLIED"))
                 .on("PUT /clusters/db", database(7, "UNKNOWN", "NOT_STARTED"))
                 .on("GET /clusters/db", database(6, "TRUE", "APPLIED"))
                 .on("GET /clusters/db", database(7, "UNKNOWN", "NOT_STARTED"))
@@ -139,7 +137,6 @@ class PruneAndWaitTest {
         assertThat(cli.run("apply -f - --wait").assertExit(ExitCode.OK).err())
                 .containsSubsequence(
                         "retrying: Starting",
-                        "retrying: Primary",
                         "older than version 7",
                         "ANYTHING_APPLIED is UNKNOWN",
                         "cluster/db is in effect");

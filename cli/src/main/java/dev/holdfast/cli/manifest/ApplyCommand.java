@@ -204,12 +204,12 @@ public final class ApplyCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns whether the error of a dry run might not occur once the earlier changes are made. */
+    /** Returns whether the error of a dry run might not occur once the earlier changes, or a switchover, are made. */
     private boolean isInconclusive(CommandException error, JsonNode spec) {
         if (!dryRun.isEnabled() || error.exitCode() != ExitCode.REJECTED) {
             return false;
         }
-        return error.problemCode().equals(Waiter.REMOVES_PRIMARY)
+        return error.problemCode().equals("node-is-primary")
                 || (!previewed.isEmpty() && CONFLICTS.contains(error.problemCode()))
                 || (error.problemCode().equals("validation-failed") && refersToPreviewed(spec));
     }

@@ -18,9 +18,6 @@ import tools.jackson.databind.JsonNode;
 /** The waiting of {@code apply --wait}: for the API, and for changes to take effect. All of it shares one deadline. */
 final class Waiter {
 
-    /** The problem code of a change that must wait for a switchover. */
-    static final String REMOVES_PRIMARY = "node-is-primary";
-
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** A request that succeeded much later could overwrite the manifests of a later run. */
@@ -43,8 +40,7 @@ final class Waiter {
     }
 
     /**
-     * Repeats an idempotent request while the API is unavailable, or the request would remove a primary. A node that is
-     * shut down at the same time hands that role over.
+     * Repeats an idempotent request while the API is unavailable.
      *
      * @throws CommandException for any other error, or for the last one when the time is up
      */
@@ -54,9 +50,9 @@ final class Waiter {
             try {
                 return request.get();
             } catch (CommandException e) {
-                boolean temporary =
-                        e.exitCode() == ExitCode.UNAVAILABLE || e.problemCode().equals(REMOVES_PRIMARY);
-                if (!temporary || isExpired() || elapsed().compareTo(end) >= 0) {
+                if (e.exitCode() != ExitCode.UNAVAILABLE
+                        || isExpired()
+                        || elapsed().compareTo(end) >= 0) {
                     throw e;
                 }
                 // The last line has a trace ID, which differs for each attempt.
@@ -73,7 +69,7 @@ final class Waiter {
      */
     void awaitEffect(List<Change> changes, Function<Manifest, JsonNode> read, Consumer<CommandException> failures) {
         List<Change> pending = changes.stream()
-                .filter(change -> !appliedConditions(change.after()).isEmpty())
+                .filter(change -> !AppliedConditions.of(change.after()).isEmpty())
                 .toList();
         while (!pending.isEmpty()) {
             List<Change> remaining = new ArrayList<>();
@@ -108,36 +104,16 @@ final class Waiter {
 
     private static List<String> findUnmet(Change change, JsonNode live) {
         long applied = change.after().path("version").asLong();
-        if (live.at("/status/observedVersion").asLong(0) < applied) {
-            return List.of("the status is older than version " + applied);
-        }
-        if (!settingsOf(live).equals(settingsOf(change.after()))) {
+        if (live.at("/status/observedVersion").asLong(0) >= applied
+                && !settingsOf(live).equals(settingsOf(change.after()))) {
             throw new CommandException(ExitCode.FAILED, "was replaced by version " + Json.text(live, "version"));
         }
-        List<String> unmet = new ArrayList<>();
-        for (JsonNode condition : appliedConditions(live)) {
-            String description = Json.text(condition, "type") + " is " + Json.text(condition, "status") + ": "
-                    + Json.text(condition, "message");
-            if (Json.text(condition, "reason").equals("REJECTED")) {
-                throw new CommandException(ExitCode.FAILED, description);
-            }
-            if (!Json.text(condition, "status").equals("TRUE")) {
-                unmet.add(description);
-            }
-        }
-        return unmet;
+        return AppliedConditions.findUnmet(live, applied);
     }
 
     /** Omits the nodes, because an operation such as a drain changes them. */
     private static JsonNode settingsOf(JsonNode resource) {
         return resource.path("spec").deepCopy().asObject().without("nodes");
-    }
-
-    private static List<JsonNode> appliedConditions(JsonNode resource) {
-        return resource.at("/status/conditions")
-                .valueStream()
-                .filter(condition -> Json.text(condition, "type").endsWith("_APPLIED"))
-                .toList();
     }
 
     private void pause(List<String> lines) {

@@ -46,6 +46,10 @@ public record Environment(
                 () -> UUID.randomUUID().toString());
     }
 
+    public Environment withInput(InputStream other) {
+        return new Environment(terminal, other, variables, home, clock, nanoClock, sleeper, newId);
+    }
+
     /** Returns an environment variable, unless it is unset or empty. */
     Optional<String> variable(String name) {
         return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());

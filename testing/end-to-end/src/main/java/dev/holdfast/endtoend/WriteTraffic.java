@@ -131,6 +131,15 @@ public final class WriteTraffic implements AutoCloseable {
         return acknowledged.size();
     }
 
+    /** Returns the longest time without an acknowledgment through the gateway since a reading of {@link System#nanoTime}. */
+    public Duration longestWriteOutageSince(long start) {
+        long end = System.nanoTime();
+        List<AcknowledgedWrites.Row> rows =
+                new ArrayList<>(List.of(new AcknowledgedWrites.Row("", "", true, start, start)));
+        acknowledged.stream().filter(row -> row.acknowledgedAt() - start > 0).forEach(rows::add);
+        return new AcknowledgedWrites(rows).longestWriteOutage(end);
+    }
+
     public void start() throws SQLException, IOException, InterruptedException {
         try (Connection connection = connect(target.gateway(), "holdfast");
                 Statement statement = connection.createStatement()) {

@@ -42,7 +42,7 @@ class HelmApplicationsIT {
 
     @Test
     void copyInAnotherNamespaceHasTheDeclaredPasswordAndTheAuthorityOfTheServers() throws Exception {
-        String manifests = SHELL.run(TEMPLATE);
+        String manifests = RenderedChart.render(TEMPLATE);
 
         String password = secretValue(manifests, "data", "holdfast-app-db-shop", "password");
         assertThat(secretValue(manifests, "web", "holdfast-app-db-shop", "uri"))
@@ -56,12 +56,12 @@ class HelmApplicationsIT {
                 .doesNotContain(password)
                 .containsIgnoringWhitespaces("databases: shop: extensions: - citext owner: shop")
                 .containsIgnoringWhitespaces("roles: shop: password: ${DECLARED_SECRET_0}")
-                .containsIgnoringWhitespaces("secretKeyRef: key: password name: holdfast-app-db-shop");
+                .contains("\"DECLARED_SECRET_0\":{\"key\":\"password\",\"name\":\"holdfast-app-db-shop\"}");
     }
 
     @Test
     void applicationOfAnotherDatabaseActsAsItsOwner() throws Exception {
-        String manifests = SHELL.run(TEMPLATE + "--set tls.enabled=false"
+        String manifests = RenderedChart.render(TEMPLATE + "--set tls.enabled=false"
                 + ",postgresClusters.db.applications.shop_b.database=shop"
                 + ",postgresClusters.db.applications.blog.database=news");
 

@@ -30,7 +30,7 @@ class HelmDatabaseIT {
 
     private static final String UPGRADE = "helm upgrade" + RELEASE + WAIT + " --reuse-values";
     private static final String DB = " --set postgresClusters.db.";
-    private static final String JOB_LOG = "logs --tail -1 -l app.kubernetes.io/component=declare";
+    private static final String CONTROLLER_LOG = "logs deployment/holdfast-controller";
 
     private TestNamespace release;
     private TestNamespace clients;
@@ -89,9 +89,10 @@ class HelmDatabaseIT {
     @Order(2)
     void succeedsOnlyWhenParametersAreInEffect() throws Throwable {
         shop.during("invalid values", () -> {
-            assertFailsBeforeAnyChange("postgresql.parameters.work_mem=16mb", "invalid value for parameter .*work_mem");
-            assertFailsBeforeAnyChange("applications.shop.extensions={citxet}", "no extension citxet");
-            assertFailsBeforeAnyChange("check.timeout=1m", "check.timeout");
+            assertFailsAndKeepsThePods("postgresql.parameters.work_mem=16mb", "invalid value for parameter .*work_mem");
+            assertFailsAndKeepsThePods("applications.shop.extensions={citxet}", "citxet");
+            // Commits would block if the pods were removed although the declaration is rejected.
+            assertFailsAndKeepsThePods("replicas=1" + DB + "check.timeout=1m", "check.timeout");
         });
         shop.during(
                 "shared_buffers",
@@ -114,7 +115,7 @@ class HelmDatabaseIT {
                         .run(withoutOld + " -f -" + DB + "backupClaim=backups" + DB
                                 + "postgresql.backup.repository.directory=/backups"));
 
-        assertThat(release.kubectl(JOB_LOG)).contains("cluster/old pruned").doesNotContain("error:");
+        assertThat(release.kubectl(CONTROLLER_LOG)).contains("cluster/old pruned");
         assertThat(shop.query("SHOW archive_mode")).isNotEqualTo("off");
         assertThat(release.kubectl("exec holdfast-pg-db-0 -- ls /backups/backup/db"))
                 .containsPattern("\\d+F");
@@ -165,6 +166,7 @@ class HelmDatabaseIT {
         ControlApi control = release.control();
 
         shop.during("store restore", () -> {
+            release.kubectl("scale deployment/holdfast-controller --replicas 0");
             release.kubectl("scale deployment/holdfast-failover statefulset/holdfast-store-ha --replicas 0");
             release.kubectl(
                     "wait --for delete --timeout 3m pod -l 'app.kubernetes.io/component in (failover,store-ha)'");
@@ -220,14 +222,15 @@ class HelmDatabaseIT {
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to dev");
     }
 
-    /** Combines the value with one that would block commits if Helm applied it while the declaration was rejected. */
-    private void assertFailsBeforeAnyChange(String value, String errorPattern) throws Exception {
-        Shell.Result result = release.shell().attempt(UPGRADE + DB + "replicas=1" + DB + value);
+    private void assertFailsAndKeepsThePods(String value, String errorPattern) throws Exception {
+        String pods = "get pods -l app.kubernetes.io/component=pg-db -o jsonpath={.items[*].metadata.uid}";
+        String before = release.kubectl(pods);
+
+        Shell.Result result = release.shell().attempt(UPGRADE + DB + value);
 
         assertThat(result.status()).isNotZero();
         assertThat(result.errors()).containsPattern(errorPattern);
-        assertThat(release.kubectl("get statefulset holdfast-pg-db -o jsonpath={.spec.replicas}"))
-                .isEqualTo("3");
+        assertThat(release.kubectl(pods)).isEqualTo(before);
     }
 
     /** Rotates the tokens and certificates, and waits until every PostgreSQL server has the new certificate. */

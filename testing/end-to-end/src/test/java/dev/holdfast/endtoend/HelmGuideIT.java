@@ -37,7 +37,8 @@ class HelmGuideIT {
                             .replace("-n holdfast", "-n " + namespace.name())
                             .replace("my-values.yaml", values.toString()));
 
-            assertThat(output).contains("ok: GET /api/v1/regions/default", "cluster/orders", "cluster/shop");
+            assertThat(output)
+                    .contains("ok: GET /api/v1/regions/default", "cluster/orders", "cluster/shop", "is in effect");
             assertThat(namespace.kubectl("get pvc -o name")).isEmpty();
         } finally {
             namespace.delete();

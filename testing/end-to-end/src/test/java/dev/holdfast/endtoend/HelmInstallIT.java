@@ -30,7 +30,7 @@ class HelmInstallIT {
 
     private static final String VALUES = " -f " + RESOURCES + "values.yaml --set tls.controlHosts={$NODE}";
     private static final String SERVERS =
-            " -l 'app.kubernetes.io/name=holdfast,app.kubernetes.io/component notin (test,declare)'";
+            " -l 'app.kubernetes.io/name=holdfast,app.kubernetes.io/component notin (test,release)'";
 
     private TestNamespace namespace;
     private Shell shell;
@@ -81,7 +81,7 @@ class HelmInstallIT {
     @Test
     @Order(4)
     void scalesGatewaysAndDrainsANode() throws Throwable {
-        Installation installation = namespace.connect();
+        Installation installation = Installation.in(namespace);
         installation.underLoad("scale and drain", () -> {
             List<String> before = pods();
             shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --set gateway.replicas=2");
@@ -109,7 +109,7 @@ class HelmInstallIT {
     }
 
     private void deletePrimaryPod() throws Throwable {
-        Installation installation = namespace.connect();
+        Installation installation = Installation.in(namespace);
         String primary = installation.database().primaryNode();
 
         installation.underLoad("delete primary", () -> kubectl("delete pod holdfast-pg-" + primary));
@@ -122,7 +122,7 @@ class HelmInstallIT {
     @Test
     @Order(6)
     void survivesForcedDeletionOfThePrimaryPod() throws Throwable {
-        Installation installation = namespace.connect();
+        Installation installation = Installation.in(namespace);
         String primary = installation.database().primaryNode();
         long epoch = installation.database().epoch();
 
@@ -137,7 +137,7 @@ class HelmInstallIT {
     @Test
     @Order(7)
     void replacesEveryPodInAnUpgrade() throws Throwable {
-        namespace.connect().underLoad("upgrade", () -> {
+        Installation.in(namespace).underLoad("upgrade", () -> {
             List<String> before = pods();
             shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --set gateway.replicas=2,pod.annotations.rollout=b");
             await().atMost(TIMEOUT)
@@ -153,7 +153,7 @@ class HelmInstallIT {
         shell.require(
                 "test -n \"$HOLDFAST_TEST_STOP_API_SERVER\" && test -n \"$HOLDFAST_TEST_START_API_SERVER\"",
                 "Set HOLDFAST_TEST_STOP_API_SERVER and HOLDFAST_TEST_START_API_SERVER; see docs/guides/testing-installations.md");
-        Installation installation = namespace.connect();
+        Installation installation = Installation.in(namespace);
         String primary = installation.database().primaryNode();
 
         installation.underLoad("API server outage", () -> {
@@ -182,7 +182,7 @@ class HelmInstallIT {
     @Test
     @Order(9)
     void findsItsDataAfterUninstallAndReinstall() throws Exception {
-        Installation first = namespace.connect();
+        Installation first = Installation.in(namespace);
         String rows = first.checksum();
         String failover = first.database().latestReport().path("id").asString();
         namespace.printLogs();
@@ -194,7 +194,7 @@ class HelmInstallIT {
         kubectl("create configmap settings --from-literal holdfast.health.observer.location=imported");
         shell.run("helm install" + RELEASE + VALUES + WAIT + " --set kubernetes.configMapImport=settings");
 
-        Installation second = namespace.connect();
+        Installation second = Installation.in(namespace);
         second.awaitHealthy();
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
@@ -218,7 +218,7 @@ class HelmInstallIT {
         String firstAuthorities = secret("tls-gateway", "ca.crt");
         List<String> before = pods();
         for (int revision : List.of(2, 3)) {
-            Installation installation = namespace.connect();
+            Installation installation = Installation.in(namespace);
             long epoch = installation.database().epoch();
             installation.underLoad("rotation " + revision, () -> rotate(revision));
             assertThat(installation.database().epoch()).isEqualTo(epoch);
@@ -250,7 +250,7 @@ class HelmInstallIT {
         kubectl("patch secret holdfast-store-keys -p '{\"stringData\": {\"store-encryption-keys\": \"" + keys
                 + "\"}}'");
 
-        shell.run("helm rollback holdfast");
+        shell.run("helm rollback holdfast" + WAIT);
 
         assertThat(secret("store-keys", "store-encryption-keys")).isEqualTo(keys);
     }
@@ -262,8 +262,8 @@ class HelmInstallIT {
         String upgrade = "helm upgrade" + RELEASE + WAIT + " --reuse-values --set store.highlyAvailable=true"
                 + ",failover.replicas=2,gateway.controlService.type=NodePort,tls.controlHosts={$NODE}";
         assertThat(shell.attempt(upgrade).errors()).contains("does not move the data");
-        kubectl("delete statefulset holdfast-store");
-        shell.run(upgrade);
+        shell.run(upgrade + ",confirmRemovals={holdfast-store}");
+        assertThat(kubectl("get statefulset holdfast-store --ignore-not-found")).isEmpty();
         ControlApi control = namespace.control();
         String formerPrimary = awaitRedundantStore(control).path("primary").asString();
         control.put("/api/v1/regions/kept", "{\"zones\": [\"a\"]}");
@@ -275,7 +275,7 @@ class HelmInstallIT {
         assertThat(store.findValuesAsString("type")).containsOnlyOnce("CLUSTER_BOOTSTRAPPED");
         assertThat(control.get("/api/v1/regions/kept").path("spec").has("zones"))
                 .isTrue();
-        shell.run(upgrade);
+        shell.run(upgrade + " --set-json confirmRemovals=[]");
         assertThat(kubectl("get configmap holdfast-store-record -o jsonpath={.data.record}"))
                 .contains("FAILOVER_STARTED");
     }

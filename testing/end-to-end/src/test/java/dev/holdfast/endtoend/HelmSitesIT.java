@@ -69,8 +69,9 @@ class HelmSitesIT {
                     "sample-nodes.yaml", "s/name: web$/name: web-" + idOf(region) + "/; s/replicas: 2/replicas: 1/");
         }
         for (TestNamespace region : List.of(west, east)) {
-            region.kubectl("wait --for condition=complete --timeout %dm job --all"
-                    .formatted(INSTALLATION_TIMEOUT.toMinutes()));
+            region.kubectl(
+                    "wait --for condition=InEffect --timeout %dm deployment -l app.kubernetes.io/component=release"
+                            .formatted(INSTALLATION_TIMEOUT.toMinutes()));
         }
         control = east.control(east.secret("credentials", "admin-token"), east.secret("tls-gateway", "ca.crt"));
         shop = ShopPod.start(clients, "holdfast-app-db-shop");
@@ -113,7 +114,7 @@ class HelmSitesIT {
                         .run(
                                 "for pod in pg-db-0 pg-db-1 store-ha-0; do"
                                         + " kubectl -n $HELM_NAMESPACE exec holdfast-$pod -- bash -c 'kill -STOP -1' & done; wait");
-                west.kubectl("scale statefulsets,deployments --all --replicas 0");
+                west.kubectl("scale deployments,statefulsets --all --replicas 0");
                 west.kubectl("delete pods --all --force --grace-period 0");
                 eventually().until(() -> database.primaryNode().startsWith("db-east"));
             });

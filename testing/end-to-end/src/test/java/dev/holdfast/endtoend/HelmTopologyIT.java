@@ -1,9 +1,10 @@
 package dev.holdfast.endtoend;
 
+import static dev.holdfast.endtoend.RenderedChart.find;
+import static dev.holdfast.endtoend.RenderedChart.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,24 +28,16 @@ class HelmTopologyIT {
         SHELL.require("helm version", "Install Helm: micromamba install -c conda-forge kubernetes-helm");
     }
 
-    private static String find(String manifests, String kind, String name) {
-        return Stream.of(manifests.split("\n---\n", -1))
-                .filter(manifest -> manifest.contains("\nkind: " + kind + "\n"))
-                .filter(manifest -> manifest.contains("\nmetadata:\n  name: holdfast-" + name + "\n"))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("There is no " + kind + " holdfast-" + name));
-    }
-
     @Test
     void letsSingleNodeCommitAlone() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + DB + "replicas=1"))
+        assertThat(render(TEMPLATE + DB + "replicas=1"))
                 .contains("onStandbyLoss: DEGRADE")
                 .doesNotContain("db-1");
     }
 
     @Test
     void hibernatesWithoutRemovingNodes() throws Exception {
-        String manifests = SHELL.run(TEMPLATE + DB + "postgresql.hibernated=true");
+        String manifests = render(TEMPLATE + DB + "postgresql.hibernated=true");
 
         assertThat(find(manifests, "StatefulSet", "pg-db")).contains("replicas: 0");
         assertThat(manifests).contains("id: db-2", "hibernated: true").doesNotContain("committed to db", "DEGRADE");
@@ -54,11 +47,11 @@ class HelmTopologyIT {
     @Test
     void discoversZonesUnlessTheyAreDeclared() throws Exception {
         String zones = TEMPLATE + " --set 'regions.default.zones={a,b}'";
-        String manifests = SHELL.run(zones);
+        String manifests = render(zones);
 
         assertThat(manifests).contains("discoverZones: true", "zone: a", "zone: b", "location: default/${ZONE}");
         assertThat(find(manifests, "ConfigMap", "pg-db")).contains("id: ${ZONE}", "url: https://holdfast-region.");
-        assertThat(SHELL.run(zones + DB + "zone=b")).doesNotContain("discoverZones", "id: ${ZONE}", "zone: a");
+        assertThat(render(zones + DB + "zone=b")).doesNotContain("discoverZones", "id: ${ZONE}", "zone: a");
         assertThat(SHELL.attempt(zones + " --set 'postgresClusters.db.nodes[0].zone=a'")
                         .errors())
                 .contains("postgresClusters.db.zone");
@@ -66,7 +59,7 @@ class HelmTopologyIT {
 
     @Test
     void pinsVersionAndIdentityOfEachDatabase() throws Exception {
-        String manifests = SHELL.run(TEMPLATE + ",store.postgresVersion=18" + DB + "postgresVersion=16" + DB
+        String manifests = render(TEMPLATE + ",store.postgresVersion=18" + DB + "postgresVersion=16" + DB
                 + "serviceAccountAnnotations.role=backups");
 
         assertThat(find(manifests, "StatefulSet", "store")).contains("example/node-agent:v1-pg18");
@@ -78,8 +71,8 @@ class HelmTopologyIT {
 
     @Test
     void sitesDeclareTheSameNodesAndRunTheirOwn() throws Exception {
-        String west = SHELL.run(SITES + "site=west");
-        String east = SHELL.run(SITES + "site=east");
+        String west = render(SITES + "site=west");
+        String east = render(SITES + "site=east");
 
         assertThat(declarations(west))
                 .isEqualTo(declarations(east))
@@ -92,21 +85,22 @@ class HelmTopologyIT {
         assertThat(find(east, "Service", "pg-db-0"))
                 .contains("type: LoadBalancer", "hostname: holdfast-pg-db-0.east.holdfast.example.com");
         assertThat(find(east, "Certificate", "tls-gateway")).contains("holdfast-gateway-1.east.holdfast.example.com");
-        assertThat(find(SHELL.run(SITES + "site=east,sites.west.namespace=other"), "Certificate", "tls-pg-db"))
+        assertThat(find(render(SITES + "site=east,sites.west.namespace=other"), "Certificate", "tls-pg-db"))
                 .contains("holdfast-postgres.holdfast.svc", "holdfast-postgres.other.svc");
-        assertThat(east).doesNotContain("kind: Role", "holdfast-store-record");
+        assertThat(east).doesNotContain("holdfast-discovery", "holdfast-store-record");
     }
 
     @Test
     void witnessRunsOnlyAnObserverAndItsPartOfTheStore() throws Exception {
-        assertThat(SHELL.run(SITES + "site=witness"))
+        assertThat(render(SITES + "site=witness"))
                 .contains("name: holdfast-health\n", "name: holdfast-etcd\n", "name: holdfast-store-ha\n")
-                .doesNotContain("kind: Deployment", "kind: Job", "pg-db", "component: gateway");
+                .contains("--failover-server=https://holdfast-failover.east.holdfast.example.com:9301")
+                .doesNotContain("manifests:", "component: failover", "pg-db", "component: gateway");
     }
 
     @Test
     void earlierReleaseKeepsItsNodesWhenOtherSitesJoin() throws Exception {
-        String manifests = SHELL.run(SITES + "site=west,sites.west.keepNodeIds=true,sites.west.domain="
+        String manifests = render(SITES + "site=west,sites.west.keepNodeIds=true,sites.west.domain="
                 + ",postgresClusters.db.sites.west.replicas=3");
 
         assertThat(declarations(manifests))
@@ -136,13 +130,13 @@ class HelmTopologyIT {
     }
 
     private static String declarations(String manifests) {
-        int start = manifests.indexOf("manifests.yaml:");
+        int start = manifests.indexOf("  manifests: |");
         return manifests.substring(start, manifests.indexOf("\n---", start));
     }
 
     @Test
     void separatesSqlFromAutoscaledGatewaysInProduction() throws Exception {
-        String manifests = SHELL.run("helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml");
+        String manifests = render("helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml");
 
         assertThat(find(manifests, "Service", "postgres")).containsIgnoringWhitespaces("component: sql-gateway ports:");
         assertThat(find(manifests, "Service", "gateway-pods"))
@@ -153,9 +147,10 @@ class HelmTopologyIT {
         assertThat(find(manifests, "NetworkPolicy", "sql-gateway"))
                 .contains("port: 5432")
                 .doesNotContain("traffic");
-        assertThat(find(manifests, "NetworkPolicy", "gateway")).doesNotContain("port: 5432");
         assertThat(find(manifests, "NetworkPolicy", "store-ha")).doesNotContain("gateway");
-        assertThat(find(manifests, "NetworkPolicy", "failover")).contains("store-backup");
+        assertThat(find(manifests, "NetworkPolicy", "failover"))
+                .contains("NotIn")
+                .doesNotContain("store-backup");
         assertThat(find(manifests, "CronJob", "store-backup")).contains("claimName: holdfast-store-backups");
     }
 }

@@ -40,8 +40,9 @@ class HelmUpgradeIT {
         Shell shell = namespace.shell();
         namespace.apply("sample-nodes.yaml", "");
         namespace.apply("claim.yaml", "s/CLAIM_NAME/backups/");
-        shell.run("helm install" + RELEASE.replace("helm/", versions.directory() + "/previous/helm/") + VALUES + WAIT);
-        Installation installation = namespace.connect();
+        shell.run("helm install" + RELEASE.replace("helm/", versions.directory() + "/previous/helm/") + VALUES + WAIT
+                + " --wait-for-jobs");
+        Installation installation = Installation.in(namespace);
         installation.awaitVersions(versions.previous(), versions.previous());
 
         installation.underLoad(
@@ -60,7 +61,8 @@ class HelmUpgradeIT {
         installation.underLoad("upgrade the agents", () -> shell.run("helm upgrade" + RELEASE + VALUES + WAIT));
         installation.awaitVersions(versions.current(), versions.current());
         // The rollback replaces the pods of both upgrades, so it gets the time of both.
-        installation.underLoad("rollback", () -> shell.run("helm rollback holdfast 1" + WAIT + " --timeout 12m"));
+        installation.underLoad(
+                "rollback", () -> shell.run("helm rollback holdfast 1" + WAIT + " --wait-for-jobs --timeout 12m"));
         installation.awaitVersions(versions.previous(), versions.previous());
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
     }

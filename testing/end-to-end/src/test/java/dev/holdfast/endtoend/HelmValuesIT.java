@@ -1,5 +1,7 @@
 package dev.holdfast.endtoend;
 
+import static dev.holdfast.endtoend.RenderedChart.find;
+import static dev.holdfast.endtoend.RenderedChart.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -35,6 +37,7 @@ class HelmValuesIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             image.registry=                                              | image.registry
+            commonLabels.holdfast\\\\.dev/a=b                             | commonLabels
             gateway.replica=2                                            | replica
             gateway.replicas=two                                         | gateway.replicas
             gateway.resources.limits.memory=1GB                          | gateway.resources.limits.memory
@@ -100,13 +103,13 @@ class HelmValuesIT {
     @Test
     void servesHttpsBesideHttp() throws Exception {
         String https = TEMPLATE + "--set gateway.https.tlsSecret=site-tls,networkPolicy.enabled=true";
-        assertThat(SHELL.run(https))
+        assertThat(render(https))
                 .contains(
                         "secretName: site-tls",
                         "redirect-port: 8080",
                         "targetPort: traffic-https",
                         "{port: traffic-https}");
-        assertThat(SHELL.run(https + ",gateway.https.additionalTlsSecrets={wildcard-tls}"))
+        assertThat(render(https + ",gateway.https.additionalTlsSecrets={wildcard-tls}"))
                 .contains("secretName: wildcard-tls", "bundle: https-0", "/etc/holdfast/https-0/tls.crt");
         assertThat(SHELL.attempt(https + ",ingress.traffic.enabled=true,ingress.traffic.hosts={a.example}")
                         .errors())
@@ -115,27 +118,27 @@ class HelmValuesIT {
 
     @Test
     void acceptsBothNotationsOfRouteFilters() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + """
+        assertThat(render(TEMPLATE + """
                 --set-json 'clusters.web.routes=[{"filters": ["PrefixPath=/a", {"name": "StripPrefix", "args": {"parts": 2}}]}]'""")).contains("PrefixPath=/a", "parts: 2");
     }
 
     /** Helm 4.2.0 reads numbers as floats, and a plain template action prints this one as 1e+07. */
     @Test
     void rendersLargeNumbersAsIntegers() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + "--set-json postgresClusters.db.postgresql.listeners.maximumLag=10000000"))
+        assertThat(render(TEMPLATE + "--set-json postgresClusters.db.postgresql.listeners.maximumLag=10000000"))
                 .contains("maximumLag: 10000000");
     }
 
     @Test
     void enablesPublicationAlongWithItsRole() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + "--set kubernetes.publication=true"))
+        assertThat(render(TEMPLATE + "--set kubernetes.publication=true"))
                 .contains("holdfast-publication")
                 .containsIgnoringWhitespaces("failover: kubernetes: enabled: true");
     }
 
     @Test
     void passesReceiverSecretsOnlyThroughTheEnvironment() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + "--set alerts.receivers.on-call.type=slack"
+        assertThat(render(TEMPLATE + "--set alerts.receivers.on-call.type=slack"
                         + ",alerts.receivers.on-call.urlSecret.name=slack,alerts.receivers.on-call.urlSecret.key=url"))
                 .containsIgnoringWhitespaces("on-call: min-severity: warning type: slack url: ${RECEIVER_ON_CALL_URL}")
                 .containsIgnoringWhitespaces(
@@ -145,7 +148,7 @@ class HelmValuesIT {
     @Test
     void givesTheIdentityProviderToTheFourServicesOnly() throws Exception {
         String manifests =
-                SHELL.run(TEMPLATE + "--set auth.oidc.issuer=https://id.example.com,auth.oidc.adminRoles={ops}");
+                render(TEMPLATE + "--set auth.oidc.issuer=https://id.example.com,auth.oidc.adminRoles={ops}");
 
         assertThat(manifests.lines())
                 .filteredOn(line -> line.contains("issuer: https://id.example.com"))
@@ -154,20 +157,17 @@ class HelmValuesIT {
 
     @Test
     void mountsTheBackupClaimAtTheRepositoryDirectory() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + "--set postgresClusters.db.backupClaim=shared"
+        assertThat(render(TEMPLATE + "--set postgresClusters.db.backupClaim=shared"
                         + ",postgresClusters.db.postgresql.backup.repository.directory=/backups"))
                 .containsIgnoringWhitespaces("- mountPath: /backups name: backups")
                 .containsIgnoringWhitespaces("- name: backups persistentVolumeClaim: claimName: shared");
     }
 
     @Test
-    void passesBackupSecretsOnlyThroughTheEnvironment() throws Exception {
-        assertThat(SHELL.run("helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml"
-                        + " --show-only templates/declarations.yaml"))
+    void refersToBackupSecretsByName() throws Exception {
+        assertThat(render("helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml"))
                 .contains("encryptionKey: ${DECLARED_SECRET_1}", "secretAccessKey: ${DECLARED_SECRET_2}")
-                .contains("--expand-env=DECLARED_SECRET_")
-                .containsIgnoringWhitespaces(
-                        "- name: DECLARED_SECRET_1 valueFrom: secretKeyRef: key: encryption-key name: orders-backup");
+                .contains("\"DECLARED_SECRET_1\":{\"key\":\"encryption-key\",\"name\":\"orders-backup\"}");
     }
 
     @Test
@@ -180,9 +180,9 @@ class HelmValuesIT {
                 """);
         String command = TEMPLATE + "-f '" + values + "'";
 
-        assertThat(SHELL.run(command))
+        assertThat(render(command))
                 .contains("password: ${DECLARED_SECRET_0}")
-                .containsIgnoringWhitespaces("DECLARED_SECRET_0 valueFrom: secretKeyRef: key: password name: pooler");
+                .contains("\"DECLARED_SECRET_0\":{\"key\":\"password\",\"name\":\"pooler\"}");
         assertThat(SHELL.attempt(command + " --set 'postgresClusters.db.postgresql.poolers[0].password=x'")
                         .errors())
                 .contains("use postgresClusters.db.poolerSecrets");
@@ -194,8 +194,7 @@ class HelmValuesIT {
                 + ",drPlans.lost.objectives.rpo=0s"
                 + " --set 'drPlans.lost.steps[0].id=notify,drPlans.lost.steps[0].http.url=https://example.com'";
 
-        assertThat(SHELL.run(plan))
-                .contains("kind: DrPlan", "--failover-server=https://holdfast-failover.", "\"pg-db\",\"declare\"");
+        assertThat(render(plan)).contains("kind: DrPlan", "--failover-server=https://holdfast-failover.");
         assertThat(SHELL.attempt(plan + " --set 'drPlans.lost.steps[0].http.authorization=secret'")
                         .errors())
                 .contains("drPlans.lost.steps[0].http.authorization");
@@ -208,11 +207,11 @@ class HelmValuesIT {
             alerts: {rules: {REPLICATION_LAG: {threshold: 268435456}, NODE_DOWN: {}}}
             """);
 
-        assertThat(SHELL.run(TEMPLATE + "--namespace shop -f '" + values + "'"))
+        assertThat(render(TEMPLATE + "--namespace shop -f '" + values + "'"))
                 .containsIgnoringWhitespaces(
                         "- id: NODE_DOWN kind: AlertRule spec: {} - id: REPLICATION_LAG kind: AlertRule spec: threshold: 268435456")
                 .contains("--health-server=https://holdfast-health-pods.shop.svc:9201")
-                .containsPattern("component: health\\s+policyTypes:[^\\]]*][^\\]]*\"declare\"]");
+                .containsPattern("component: health\\s+policyTypes:[^\\]]*][^\\]]*\"controller\"]");
     }
 
     @Test
@@ -220,22 +219,68 @@ class HelmValuesIT {
         String two =
                 TEMPLATE + "--set networkPolicy.enabled=true,postgresClusters.db18.postgresql.listeners.readWrite=5442";
 
-        assertThat(SHELL.run(two)).doesNotContain("\"pg-db18\",\"pg-db\"]", "\"pg-db\",\"pg-db18\"]");
-        assertThat(SHELL.run(two + ",postgresClusters.db18.upgradeFrom=db"))
+        assertThat(render(two)).doesNotContain("\"pg-db18\",\"pg-db\"]", "\"pg-db\",\"pg-db18\"]");
+        assertThat(render(two + ",postgresClusters.db18.upgradeFrom=db"))
                 .contains("\"pg-db18\",\"pg-db\"]", "\"pg-db\",\"pg-db18\"]");
         assertThat(SHELL.attempt(two + ",postgresClusters.db18.upgradeFrom=old").errors())
                 .contains("postgresClusters.db18.upgradeFrom must name");
     }
 
     @Test
-    void prunesOnlyWhatTheReleaseOwnsAndWaits() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + "--namespace shop --set 'confirmRemovals={db,web}'"))
-                .contains("- --owner=helm/shop/holdfast\n", "- --prune\n", "- --wait\n", "- --allow-removals=db,web\n");
+    void ownsItsDeclarationsAndPassesOnConfirmations() throws Exception {
+        assertThat(render(TEMPLATE + "--namespace shop --set 'confirmRemovals={db,web}'"))
+                .contains("\"owner\":\"helm/shop/holdfast\"", "\"confirmRemovals\":[\"db\",\"web\"]");
+    }
+
+    @Test
+    void givesHelmNoObjectThatADatabaseNeedsAndNoJob() throws Exception {
+        String command = TEMPLATE + "--skip-tests --set store.highlyAvailable=true,sqlGateway.enabled=true"
+                + ",networkPolicy.enabled=true,postgresClusters.db.applications.shop.namespaces={shop}";
+        String names = "(?m)^  name: holdfast-(tls-)?(pg-|store-ha|store-keys|app-|postgres|sql-gateway)";
+
+        assertThat(SHELL.run(command)).doesNotContainPattern(names).doesNotContain("kind: Job", "helm.sh/hook");
+        assertThat(find(render(command), "StatefulSet", "pg-db")).contains("type: OnDelete");
+    }
+
+    @Test
+    void limitsEveryPermissionOfTheControllerToNamedObjects() throws Exception {
+        assertThat(find(render(TEMPLATE), "Role", "controller").lines())
+                .filteredOn(line -> line.contains("verbs"))
+                .isNotEmpty()
+                .allSatisfy(rule ->
+                        assertThat(rule).contains("\"resourceNames\":[\"").doesNotContain("list", "*"));
+        assertThat(render(TEMPLATE + "--set controller.writeStatus=false")).doesNotContain("/status", "/finalizers");
+    }
+
+    @Test
+    void acceptsDigestsSidecarsLabelsAndOptionsOfServicesAndDns(@TempDir Path directory) throws Exception {
+        String image = "example/region-service@sha256:" + "0".repeat(64);
+        Path values = Files.writeString(directory.resolve("values.yaml"), """
+                commonLabels: {team: platform}
+                region: {image: "%s"}
+                gateway:
+                  service: {type: LoadBalancer, nodePort: 30080, loadBalancerClass: example, ipFamilyPolicy: PreferDualStack}
+                  postgresService: {nodePorts: {"5432": 30432}, labels: {tier: sql}}
+                pod: {dnsConfig: {options: [{name: ndots, value: "2"}]}}
+                postgresDefaults:
+                  pod: {sidecars: [{name: exporter, image: exporter}]}
+                """.formatted(image));
+
+        String manifests = render(TEMPLATE + "-f '" + values + "'");
+
+        assertThat(find(manifests, "Deployment", "region")).contains(image, "name: ndots");
+        assertThat(find(manifests, "Service", "gateway"))
+                .contains("nodePort: 30080", "loadBalancerClass: example", "ipFamilyPolicy: PreferDualStack");
+        assertThat(find(manifests, "Service", "postgres")).contains("nodePort: 30432", "tier: sql");
+        assertThat(find(manifests, "StatefulSet", "pg-db"))
+                .containsIgnoringWhitespaces("initContainers: - image: exporter name: exporter restartPolicy: Always");
+        assertThat(manifests.split("\n---\n", -1))
+                .allSatisfy(object -> assertThat(object).contains("team: platform"));
     }
 
     @Test
     void acceptsNumbersAndBooleansAsParameters() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + """
+        assertThat(render(TEMPLATE + """
                 --set-json 'postgresClusters.db.postgresql.parameters={"max_connections": 200, "jit": false, \
                 "random_page_cost": 1.1, "autovacuum_freeze_max_age": 400000000}'"""))
                 .containsIgnoringWhitespaces(
@@ -274,7 +319,7 @@ class HelmValuesIT {
     void packagesTheDashboardsUnchanged() throws Exception {
         Path overview = RunningQuickstart.home().resolve("helm/holdfast/files/dashboards/holdfast-overview.json");
 
-        assertThat(SHELL.run(TEMPLATE + "--set grafanaDashboards.enabled=true,grafanaDashboards.namespace=grafana"
+        assertThat(render(TEMPLATE + "--set grafanaDashboards.enabled=true,grafanaDashboards.namespace=grafana"
                         + " --show-only templates/dashboards.yaml"))
                 .contains("grafana_dashboard: \"1\"", "namespace: \"grafana\"", "holdfast-traffic.json:")
                 .containsIgnoringWhitespaces(Files.readString(overview));
@@ -282,13 +327,13 @@ class HelmValuesIT {
 
     @Test
     void treatsNullAsEmpty() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + "--set pod.labels=null,pod.annotations=null,pod.env=null,gateway.config=null"))
+        assertThat(render(TEMPLATE + "--set pod.labels=null,pod.annotations=null,pod.env=null,gateway.config=null"))
                 .contains("kind: Deployment");
     }
 
     @Test
     void keepsZeroAndEmptyOverrides() throws Exception {
-        assertThat(SHELL.run(TEMPLATE
+        assertThat(render(TEMPLATE
                         + "--set-json 'postgresClusters.db.nodes=[{\"priority\":0}],postgresClusters.db.hba=[]'"
                         + " --set postgresClusters.db.requireTls=false"))
                 .contains("priority: 0", "hba: []");
@@ -298,8 +343,8 @@ class HelmValuesIT {
     void productionValuesRenderReproduciblyWithoutSecretsOrClusterRoles() throws Exception {
         String command = "helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml";
 
-        assertThat(SHELL.run(command))
-                .isEqualTo(SHELL.run(command))
+        assertThat(render(command))
+                .isEqualTo(render(command))
                 .contains("kind: ServiceMonitor", "kind: HorizontalPodAutoscaler", "kind: NetworkPolicy")
                 .contains("component: store-ha", "config-map: holdfast-store-record")
                 .doesNotContain("kind: Secret", "ClusterRole", "component: store\n");
@@ -308,8 +353,8 @@ class HelmValuesIT {
     /** The API server rejects a change of a Secret's type. */
     @Test
     void renderingsWithoutClusterAccessDifferOnlyInSecretsOfDifferentTypes() throws Exception {
-        List<String> first = List.of(SHELL.run(TEMPLATE).split("\n---\n", -1));
-        List<String> second = List.of(SHELL.run(TEMPLATE).split("\n---\n", -1));
+        List<String> first = List.of(render(TEMPLATE).split("\n---\n", -1));
+        List<String> second = List.of(render(TEMPLATE).split("\n---\n", -1));
 
         assertThat(second)
                 .filteredOn(manifest -> !first.contains(manifest))
@@ -325,7 +370,7 @@ class HelmValuesIT {
 
     @Test
     void derivesTheSameTokenHashesAsGenerateSecrets(@TempDir Path directory) throws Exception {
-        String secret = SHELL.run(TEMPLATE + "--show-only templates/secrets.yaml");
+        String secret = render(TEMPLATE);
         for (String key : List.of("service-token-previous", "service-token", "service-token-next")) {
             Files.writeString(directory.resolve(key), secretValue(secret, key));
         }
@@ -343,7 +388,7 @@ class HelmValuesIT {
                 "--set store.external.url=jdbc:postgresql://store/holdfast,store.external.existingSecret=store"
             })
     void givesTheGatewayNoSecretButItsOwnToken(String values) throws Exception {
-        List<String> gateways = Stream.of(SHELL.run(TEMPLATE + values).split("\n---\n", -1))
+        List<String> gateways = Stream.of(render(TEMPLATE + values).split("\n---\n", -1))
                 .filter(manifest -> manifest.contains("\nkind: Deployment\n"))
                 .filter(manifest -> manifest.contains("name: holdfast-gateway\n"))
                 .toList();
@@ -412,7 +457,7 @@ class HelmValuesIT {
 
     @Test
     void usesPlainHttpEverywhereWithoutTls() throws Exception {
-        String manifests = SHELL.run(TEMPLATE + "--set tls.enabled=false,tls.requireClientCertificates=false"
+        String manifests = render(TEMPLATE + "--set tls.enabled=false,tls.requireClientCertificates=false"
                 + ",serviceMonitor.enabled=true,ingress.control.enabled=true,ingress.control.hosts={a.example}");
         // The Base64 text of a generated secret can contain any letters, including "tls".
         assertThat(manifests.replaceAll("\"[A-Za-z0-9+/]{54,}={0,2}\"", "<generated>"))
@@ -422,15 +467,14 @@ class HelmValuesIT {
 
     @Test
     void leavesTheCertificatesToCertManager() throws Exception {
-        assertThat(SHELL.run(TEMPLATE + "--namespace shop --set tls.issuer=cert-manager,tls.issuerRef.name=internal"
-                        + " --show-only templates/certificates.yaml"))
+        assertThat(render(TEMPLATE + "--namespace shop --set tls.issuer=cert-manager,tls.issuerRef.name=internal"))
                 .contains("secretName: holdfast-tls-pg-db", "holdfast-pg-db-2.shop.svc", "ipAddresses: [\"127.0.0.1\"]")
-                .doesNotContain("kind: Secret");
+                .doesNotContain("tls.key: ");
     }
 
     @Test
     void securesPostgresAndTheStoreWithCertificates() throws Exception {
-        String manifests = SHELL.run(TEMPLATE + "--namespace shop --set tls.issuer=cert-manager,tls.issuerRef.name=ca"
+        String manifests = render(TEMPLATE + "--namespace shop --set tls.issuer=cert-manager,tls.issuerRef.name=ca"
                 + ",tls.postgresHosts={db.example},postgresClusters.other.postgresql.listeners.readWrite=5434");
 
         assertThat(manifests)
@@ -471,11 +515,11 @@ class HelmValuesIT {
         SHELL.run("deploy/generate-secrets " + directory);
         assertThat(directory.resolve("store-encryption-keys")).content().matches("[0-9a-f]{64}");
 
-        String generated = SHELL.run(TEMPLATE);
+        String generated = render(TEMPLATE);
         assertThat(secretValue(generated, "store-encryption-keys")).matches("[A-Za-z0-9]{40}");
         assertThat(generated.split("key: store-encryption-keys\\s+name: holdfast-store-keys\\s+optional: false", -1))
                 .hasSize(4);
-        assertThat(SHELL.run(TEMPLATE + "--set auth.existingSecret=mine"))
+        assertThat(render(TEMPLATE + "--set auth.existingSecret=mine"))
                 .containsPattern("key: store-encryption-keys\\s+name: mine\\s+optional: true");
     }
 

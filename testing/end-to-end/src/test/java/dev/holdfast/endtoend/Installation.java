@@ -30,6 +30,15 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
     private static final int REQUESTS_PER_SECOND = 50;
     private static final Duration WRITE_INTERVAL = Duration.ofMillis(5);
 
+    /** Returns the release in the namespace, with its PostgreSQL cluster {@code db}. */
+    static Installation in(TestNamespace namespace) throws Exception {
+        return new Installation(
+                namespace.gateway(),
+                namespace.control(),
+                new InetSocketAddress(namespace.host(), namespace.nodePort("postgres", 5432)),
+                namespace.secret("pg-db", "postgres-password"));
+    }
+
     DatabaseControl database() {
         return new DatabaseControl(control);
     }

@@ -1,6 +1,6 @@
 {{- /* One Secret for each component's certificate, with the keys tls.crt, tls.key and ca.crt. */}}
 
-{{- /* The host names and IP addresses of each certificate. `client` is for the Job and Prometheus. */}}
+{{- /* The host names and IP addresses of each certificate. `client` is for the controller and Prometheus. */}}
 {{- define "holdfast.certificateHosts" -}}
 {{- $fullname := include "holdfast.fullname" . }}
 {{- $domain := print "." .Release.Namespace ".svc" }}
@@ -131,6 +131,10 @@ spec:
 {{- $checksum := list $issuer $revision $hosts | toJson | sha256sum }}
 {{- $existing := lookup "v1" "Secret" $.Release.Namespace $name }}
 {{- $data := pick ($existing.data | default dict) "tls.crt" "tls.key" }}
+{{- $installed := dig "metadata" "annotations" "holdfast.dev/tls-revision" $revision $existing | int }}
+{{- if gt (sub $revision $installed) 1 }}
+  {{- fail (printf "tls.revision must be at most %d, because the Secret %s still has revision %d (got %d)" (add1 $installed) $name $installed $revision) }}
+{{- end }}
 {{- if ne (dig "metadata" "annotations" "checksum/certificate" "" $existing) $checksum }}
   {{- $authority := buildCustomCert $issuer (get $authorities (print $revision ".key")) }}
   {{- $issued := genSignedCertWithKey ($name | trunc 64) $addresses $names 1825 $authority (genPrivateKey "ecdsa") }}
@@ -143,6 +147,7 @@ metadata:
   {{- include "holdfast.metadata" $secret | nindent 2 }}
   annotations:
     checksum/certificate: {{ quote $checksum }}
+    holdfast.dev/tls-revision: {{ quote $revision }}
 data:
   {{- set $data "ca.crt" (b64enc $trusted) | toYaml | nindent 2 }}
 {{- end }}

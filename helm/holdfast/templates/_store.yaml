@@ -27,16 +27,20 @@ volumes:
 {{- end }}
 
 {{- if .Values.sites }}
-{{- /* The store is external, or is in postgres.yaml and etcd.yaml. */}}
+{{- /* The store is external, or is in _postgres.yaml and etcd.yaml. */}}
 {{- else if .Values.store.highlyAvailable }}
 {{- /*
-The primary record of the nodes in postgres.yaml. failover-service writes the data, so upgrades and rollbacks leave it
+The primary record of the nodes in _postgres.yaml. failover-service writes the data, so upgrades and rollbacks leave it
 alone. After a reinstallation, the existing primary is adopted.
 */}}
+{{- $record := dict "root" . "component" "store-record" "accounts" (list "failover") }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  {{- include "holdfast.metadata" (dict "root" . "component" "store-record") | nindent 2 }}
+  {{- include "holdfast.metadata" $record | nindent 2 }}
+{{- include "holdfast.role" $record }}
+rules:
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ include "holdfast.name" $record }}], verbs: [get, patch]}
 {{- else if not .Values.store.external.url }}
 {{- $store := dict "root" . "component" "store" "values" .Values.store "certificate" "store" "image" "node-agent" "template" "holdfast.store.pod" }}
 apiVersion: apps/v1
@@ -47,6 +51,7 @@ spec:
   replicas: 1
   serviceName: {{ include "holdfast.name" $store }}
   podManagementPolicy: Parallel
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels:
       {{- include "holdfast.selector" $store | nindent 6 }}

@@ -74,6 +74,9 @@ metadata:
     helm.sh/resource-policy: keep
     {{- if eq .component "auth" }}
     holdfast.dev/token-revision: {{ quote $revision }}
+    {{- else }}
+    {{- /* The controller never overwrites it, so a rollback cannot replace a rotated value with the retired one. */}}
+    holdfast.dev/create-only: "true"
     {{- end }}
 data:
   {{- range .keys }}
@@ -88,25 +91,7 @@ data:
 {{- if not .Values.auth.existingSecret }}
   {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "auth" "keys" $keys) }}
-  {{- $secret := dict "root" . "component" "store-keys" }}
-  {{- if not (lookup "v1" "Secret" .Release.Namespace (include "holdfast.name" $secret)) }}
----
-apiVersion: v1
-kind: Secret
-type: {{ include "holdfast.generatedSecretType" $secret }}
-metadata:
-  {{- include "holdfast.metadata" $secret | nindent 2 }}
-  annotations:
-    {{- if include "holdfast.offline" . }}
-    {{- /* Argo CD deletes and recreates a hook at each synchronization. */}}
-    helm.sh/resource-policy: keep
-    {{- else }}
-    {{- /* A hook is not part of the release, so a rollback cannot replace a rotated key with the retired one. */}}
-    helm.sh/hook: pre-install,pre-upgrade
-    {{- end }}
-data:
-  store-encryption-keys: {{ randAlphaNum 40 | b64enc | quote }}
-  {{- end }}
+  {{- include "holdfast.generatedSecret" (dict "root" . "component" "store-keys" "keys" (list "store-encryption-keys")) }}
 {{- end }}
 {{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
   {{- if not $cluster.existingSecret }}

@@ -1,17 +1,20 @@
-{{- /* The Services that clients use, and the autoscaler. The gateway's Deployment is in services.yaml. */}}
+{{- /* The Services that clients use, and the autoscaler. The gateway's Deployment is in _services.yaml. */}}
 {{- if not (include "holdfast.isWitness" .) }}
 {{- $gateway := dict "root" . "component" "gateway" }}
 {{- $values := .Values.gateway }}
 {{- $scheme := include "holdfast.scheme" . }}
 {{- $ports := dict
-  "gateway" (list (dict "name" "traffic" "port" $values.service.port "targetPort" "traffic"))
-  "control" (list (dict "name" $scheme "appProtocol" $scheme "port" $values.controlService.port "targetPort" "http"))
+  "gateway" (list (merge (dict "name" "traffic" "targetPort" "traffic") (pick $values.service "port" "nodePort")))
+  "control" (list (merge (dict "name" $scheme "appProtocol" $scheme "targetPort" "http") (pick $values.controlService "port" "nodePort")))
   "postgres" list }}
 {{- if $values.https.tlsSecret }}
-  {{- $_ := set $ports "gateway" (append $ports.gateway (dict "name" "traffic-https" "port" $values.https.port "targetPort" "traffic-https")) }}
+  {{- $port := merge (dict "name" "traffic-https" "targetPort" "traffic-https") (pick $values.https "port" "nodePort") }}
+  {{- $_ := set $ports "gateway" (append $ports.gateway $port) }}
 {{- end }}
 {{- range include "holdfast.listeners" . | fromYaml }}
-  {{- $_ := set $ports "postgres" (append $ports.postgres (dict "name" (print "tcp-" .) "port" .)) }}
+  {{- $port := dict "name" (print "tcp-" .) "port" . }}
+  {{- with get ($values.postgresService.nodePorts | default dict) (toString .) }}{{ $_ := set $port "nodePort" . }}{{ end }}
+  {{- $_ := set $ports "postgres" (append $ports.postgres $port) }}
 {{- end }}
 
 {{- range $name, $service := dict "gateway" $values.service "control" $values.controlService "postgres" $values.postgresService }}
@@ -20,11 +23,11 @@
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "holdfast.metadata" (dict "root" $ "component" $name) | nindent 2 }}
+  {{- include "holdfast.metadata" (dict "root" $ "component" $name "labels" $service.labels) | nindent 2 }}
   annotations:
-    {{- toYaml $service.annotations | nindent 4 }}
+    {{- toYaml ($service.annotations | default dict) | nindent 4 }}
 spec:
-  {{- pick $service "type" "externalTrafficPolicy" "loadBalancerSourceRanges" | toYaml | nindent 2 }}
+  {{- omit $service "annotations" "labels" "port" "nodePort" "nodePorts" "extraPorts" | toYaml | nindent 2 }}
   selector:
     {{- $isSeparate := and (eq $name "postgres") $.Values.sqlGateway.enabled }}
     {{- include "holdfast.selector" (dict "root" $ "component" ($isSeparate | ternary "sql-gateway" "gateway")) | nindent 4 }}

@@ -269,6 +269,9 @@ apiVersion: apps/v1
 kind: {{ $isStateful | ternary "StatefulSet" "Deployment" }}
 metadata:
   {{- include "holdfast.metadata" $service | nindent 2 }}
+  {{- /* Tells the controller that this revision has been applied. */}}
+  annotations:
+    holdfast.dev/revision: {{ quote $.revision }}
 spec:
   {{- if not (dig "autoscaling" "enabled" false $values) }}
   replicas: {{ $values.replicas }}
@@ -276,6 +279,9 @@ spec:
   {{- if $isStateful }}
   serviceName: {{ include "holdfast.name" (omit $service "workload") }}-pods
   podManagementPolicy: Parallel
+  {{- if eq $component "health" }}
+  updateStrategy: {type: OnDelete}
+  {{- end }}
   {{- else }}
   strategy:
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}

@@ -1,8 +1,5 @@
 package dev.holdfast.endtoend;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,50 +7,53 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.opentest4j.TestAbortedException;
 
 /** Runs command lines in the repository's root, as a user who follows the installation guides does. */
-final class Shell {
+public final class Shell {
 
     /** Long enough to build all images from source. */
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private final Map<String, String> environment;
 
-    Shell(Map<String, String> environment) {
+    public Shell(Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
     }
 
-    record Result(int status, String output, String errors) {}
+    public record Result(int status, String output, String errors) {}
 
     /** Skips the test unless the command succeeds. With {@code CI=true}, fails it instead. */
-    void require(String command, String remedy) throws IOException, InterruptedException {
-        boolean available = attempt(command).status() == 0;
-        if ("true".equals(System.getenv("CI"))) {
-            assertThat(available).as(remedy).isTrue();
+    public void require(String command, String remedy) throws IOException, InterruptedException {
+        if (attempt(command).status() != 0) {
+            if ("true".equals(System.getenv("CI"))) {
+                throw new AssertionError(remedy);
+            }
+            throw new TestAbortedException(remedy);
         }
-        assumeTrue(available, remedy);
     }
 
     /** Returns the standard output of a command that must succeed. */
-    String run(String command) throws IOException, InterruptedException {
+    public String run(String command) throws IOException, InterruptedException {
         Result result = attempt(command);
-        assertThat(result.status())
-                .as("exit status of %s%n%s%n%s", command, result.errors(), result.output())
-                .isZero();
+        if (result.status() != 0) {
+            throw new AssertionError("%s exited with status %d%n%s%n%s"
+                    .formatted(command, result.status(), result.errors(), result.output()));
+        }
         return result.output();
     }
 
     /** Like {@link #run}, for a Bash script in which every command of a pipeline must succeed. */
-    String runBash(String script) throws IOException, InterruptedException {
+    public String runBash(String script) throws IOException, InterruptedException {
         return run("bash -eo pipefail -c " + quote(script));
     }
 
     /** Quotes the text as one word. */
-    static String quote(String text) {
+    public static String quote(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }
 
-    Result attempt(String command) throws IOException, InterruptedException {
+    public Result attempt(String command) throws IOException, InterruptedException {
         System.out.println(Instant.now() + " $ " + command);
         Path output = Files.createTempFile("shell", ".out");
         Path errors = Files.createTempFile("shell", ".err");

@@ -1,4 +1,4 @@
-{{- /* Managed PostgreSQL clusters, which declarations.yaml declares to Holdfast, and the highly available store. */}}
+{{- /* Managed PostgreSQL clusters, which _declarations.yaml declares to Holdfast, and the highly available store. */}}
 
 {{- define "holdfast.postgres.config" -}}
 holdfast:
@@ -48,7 +48,7 @@ container:
     - {name: postgres, containerPort: 5432}
     - {name: preview, containerPort: 5433}
     - {name: http, containerPort: 9401}
-  {{- /* Ready means a writable primary or a streaming standby. That paces rolling updates and evictions. */}}
+  {{- /* Ready means a writable primary or a streaming standby. That paces the replacement of pods, and evictions. */}}
   {{- include "holdfast.probes" (list .root "/readiness") | nindent 2 }}
   env:
     {{- include "holdfast.placementEnv" . | nindent 4 }}
@@ -99,11 +99,14 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   {{- include "holdfast.metadata" $cluster | nindent 2 }}
+  annotations:
+    holdfast.dev/node-prefix: {{ quote $values.nodePrefix }}
 spec:
   replicas: {{ dig "postgresql" "hibernated" false $values | ternary 0 $values.replicas }}
   serviceName: {{ $name }}
-  {{- /* No pod is ready until all agents respond and the first primary is chosen. Updates still go one pod at a time. */}}
+  {{- /* No pod is ready until all agents respond and the first primary is chosen. */}}
   podManagementPolicy: Parallel
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels:
       {{- include "holdfast.selector" $cluster | nindent 6 }}

@@ -1,4 +1,22 @@
-{{- /* Opens a policy for a component, and admits the components in `from` to `ports`. The caller can append rules. */}}
+{{- /* Both kinds of gateways have this rule, so that it is in place whichever the Service selects. */}}
+{{- define "holdfast.listenerRule" }}
+    {{- with include "holdfast.listeners" . | fromYaml }}
+    - ports:
+        {{- range . }}
+        - port: {{ . }}
+        {{- end }}
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "holdfast.selector" (dict "root" $ "component" "test") | nindent 14 }}
+        {{- range $.Values.networkPolicy.postgresFrom }}
+        - {{ toJson . }}
+        {{- end }}
+    {{- end }}
+{{- end }}
+
+{{- /* Opens a policy for a component, and admits the components in `from` to `ports`, or with the `operator` NotIn all
+others. The caller can append rules. */}}
 {{- define "holdfast.networkPolicy" }}
 ---
 apiVersion: networking.k8s.io/v1
@@ -20,7 +38,7 @@ spec:
             matchLabels:
               {{- include "holdfast.selector" (pick . "root") | nindent 14 }}
             matchExpressions:
-              - {key: app.kubernetes.io/component, operator: In, values: {{ toJson .from }}}
+              - {key: app.kubernetes.io/component, operator: {{ .operator | default "In" }}, values: {{ toJson .from }}}
         {{- range .root.Values.networkPolicy.sitesFrom }}
         - {{ toJson . }}
         {{- end }}
@@ -37,19 +55,13 @@ spec:
 {{- if .Values.sqlGateway.enabled }}
   {{- $services = append $services "sql-gateway" }}
 {{- end }}
-{{- $agents := list }}
-{{- range $id, $_ := .Values.postgresClusters }}
-  {{- $agents = append $agents (print "pg-" $id) }}
-{{- end }}
 
-{{- /* The Job also calls failover-service to prune the last DR plan. */}}
-{{- $failoverCallers := append $agents "declare" }}
-{{- $healthCallers := empty .Values.alerts.rules | ternary list (list "declare") }}
-{{- if .Values.store.backup.claim }}
-  {{- $failoverCallers = append $failoverCallers "store-backup" }}
-{{- end }}
-{{- range $component, $callers := dict "health" $healthCallers "failover" $failoverCallers "region" (append $agents "declare") }}
-  {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}
+{{- /* These do not depend on the values, because a database that a rejected revision omits keeps running. */}}
+{{- $callers := list "gateway" "sql-gateway" "health" "failover" "region" "controller" }}
+{{- include "holdfast.networkPolicy" (dict "root" . "component" "health" "from" $callers "ports" (list "http")) }}
+{{- range list "failover" "region" }}
+  {{- $others := list "store" "store-ha" "etcd" "test" }}
+  {{- include "holdfast.networkPolicy" (dict "root" $ "component" . "operator" "NotIn" "from" $others "ports" (list "http")) }}
 {{- end }}
 {{- if .Values.store.highlyAvailable }}
   {{- include "holdfast.networkPolicy" (dict "root" . "component" "store-ha" "from" (append $controlServices "store-ha") "ports" (list "http" "postgres")) }}
@@ -77,20 +89,9 @@ spec:
     - ports: [{port: http}]
       from: {{ toJson . }}
     {{- end }}
+    {{- include "holdfast.listenerRule" . }}
 {{- if .Values.sqlGateway.enabled }}
 {{- include "holdfast.networkPolicy" (dict "root" . "component" "sql-gateway" "from" $controlServices "ports" (list "http")) }}
+    {{- include "holdfast.listenerRule" . }}
 {{- end }}
-    {{- with include "holdfast.listeners" . | fromYaml }}
-    - ports:
-        {{- range . }}
-        - port: {{ . }}
-        {{- end }}
-      from:
-        - podSelector:
-            matchLabels:
-              {{- include "holdfast.selector" (dict "root" $ "component" "test") | nindent 14 }}
-        {{- range $policy.postgresFrom }}
-        - {{ toJson . }}
-        {{- end }}
-    {{- end }}
 {{- end }}

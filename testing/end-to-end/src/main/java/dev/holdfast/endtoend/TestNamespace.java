@@ -1,7 +1,6 @@
 package dev.holdfast.endtoend;
 
 import java.io.ByteArrayInputStream;
-import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
@@ -19,14 +18,14 @@ import javax.net.ssl.TrustManagerFactory;
  * @param host the address of a Kubernetes node, for node ports
  * @param shell has the namespace in {@code HELM_NAMESPACE}, the host in {@code NODE}, and the images' tag in {@code TAG}
  */
-record TestNamespace(String name, String host, Shell shell) {
+public record TestNamespace(String name, String host, Shell shell) {
 
-    static final String RESOURCES = "testing/end-to-end/src/test/resources/helm/";
-    static final String RELEASE = " holdfast helm/holdfast --set image.registry=$HOLDFAST_TEST_REGISTRY";
-    static final String WAIT = " --wait --wait-for-jobs --timeout 6m";
+    public static final String RESOURCES = "testing/end-to-end/src/test/resources/helm/";
+    public static final String RELEASE = " holdfast helm/holdfast --set image.registry=$HOLDFAST_TEST_REGISTRY";
+    public static final String WAIT = " --wait --timeout 8m";
 
     /** Skips the test if there is no cluster. */
-    static TestNamespace create(String purpose) throws Exception {
+    public static TestNamespace create(String purpose) throws Exception {
         Shell plain = new Shell(Map.of());
         plain.require(
                 "test -n \"$HOLDFAST_TEST_REGISTRY\" && helm version && kubectl version",
@@ -41,46 +40,37 @@ record TestNamespace(String name, String host, Shell shell) {
         return new TestNamespace(name, host, new Shell(Map.of("HELM_NAMESPACE", name, "NODE", host, "TAG", tag)));
     }
 
-    String kubectl(String arguments) throws Exception {
+    public String kubectl(String arguments) throws Exception {
         return shell.run("kubectl -n " + name + " " + arguments);
     }
 
     /** Applies a file of {@link #RESOURCES}, after completing its image names and running further sed commands. */
-    void apply(String file, String edits) throws Exception {
+    public void apply(String file, String edits) throws Exception {
         shell.run("sed -E \"s,IMAGE_([-a-z]+),$HOLDFAST_TEST_REGISTRY/\\1:$TAG,; " + edits + "\" " + RESOURCES + file
                 + " | kubectl -n " + name + " apply -f -");
     }
 
-    String secret(String suffix, String key) throws Exception {
+    public String secret(String suffix, String key) throws Exception {
         return kubectl("get secret holdfast-%s -o jsonpath='{.data.%s}' | base64 -d"
                 .formatted(suffix, key.replace(".", "\\.")));
     }
 
-    int nodePort(String service, int port) throws Exception {
+    public int nodePort(String service, int port) throws Exception {
         return Integer.parseInt(kubectl("get service holdfast-%s -o jsonpath='{.spec.ports[?(@.port==%d)].nodePort}'"
                 .formatted(service, port)));
     }
 
     /** Returns the base URL for HTTP traffic. */
-    String gateway() throws Exception {
+    public String gateway() throws Exception {
         return "http://" + host + ":" + nodePort("gateway", 80);
     }
 
-    /** Returns the release with its PostgreSQL cluster {@code db}. */
-    Installation connect() throws Exception {
-        return new Installation(
-                gateway(),
-                control(),
-                new InetSocketAddress(host, nodePort("postgres", 5432)),
-                secret("pg-db", "postgres-password"));
-    }
-
     /** Returns a client with the generated admin token. */
-    ControlApi control() throws Exception {
+    public ControlApi control() throws Exception {
         return control(secret("auth", "admin-token"), secret("tls-gateway", "ca.crt"));
     }
 
-    ControlApi control(String token, String authorities) throws Exception {
+    public ControlApi control(String token, String authorities) throws Exception {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
         var pem = new ByteArrayInputStream(authorities.getBytes(StandardCharsets.US_ASCII));
@@ -98,16 +88,17 @@ record TestNamespace(String name, String host, Shell shell) {
         return new ControlApi("https://" + host + ":" + nodePort("control", 9000), token, http);
     }
 
-    void printLogs() throws Exception {
+    public void printLogs() throws Exception {
         System.out.println(shell.attempt("kubectl -n " + name + " get pods,events; kubectl -n " + name
                         + " logs --prefix --tail 200 --ignore-errors -l app.kubernetes.io/name=holdfast")
                 .output());
     }
 
     /** Prints the logs, and waits until the pods are gone, so that they do not slow down the next test class. */
-    void delete() throws Exception {
+    public void delete() throws Exception {
         printLogs();
-        kubectl("delete statefulsets,deployments,cronjobs,jobs --all --wait=false");
+        // The controller goes first, so that it does not restore the others.
+        kubectl("delete deployments,statefulsets,cronjobs,jobs --all --wait=false");
         kubectl("delete pods --all --grace-period 1");
         kubectl("delete namespace --wait=false " + name);
     }

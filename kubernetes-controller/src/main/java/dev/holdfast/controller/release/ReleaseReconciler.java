@@ -1,0 +1,239 @@
+package dev.holdfast.controller.release;
+
+import dev.holdfast.controller.api.HoldfastApi;
+import dev.holdfast.controller.api.Progress;
+import dev.holdfast.controller.rollout.PodRollouts;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a release through its steps. Each step runs only when the previous one is done, so a release that is rejected
+ * leaves the databases as they are. Not thread-safe.
+ *
+ * <ol>
+ *   <li>Check what would be removed, and have Kubernetes validate the objects.
+ *   <li>Apply the objects of the store, and wait for the services.
+ *   <li>Declare the manifests, after a switchover away from each primary that they remove.
+ *   <li>Apply the other objects, and delete those that the release omits.
+ * </ol>
+ *
+ * <p>Pods are replaced independently of these steps, according to the StatefulSets that have been applied.
+ */
+public final class ReleaseReconciler {
+
+    private static final Logger log = LoggerFactory.getLogger(ReleaseReconciler.class);
+
+    /** How often a release is examined that is in effect, or has failed. A change is noticed sooner. */
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
+
+    /** How often objects are applied again, which restores those that were deleted or changed by hand. */
+    private static final Duration RESYNC_INTERVAL = Duration.ofMinutes(1);
+
+    /** The ID with which {@code confirmRemovals} refers to the bundled store. */
+    private static final String STORE_ID = "holdfast-store";
+
+    private final KubernetesClient client;
+    private final String image;
+    private final InstantSource clock;
+    private final Declarations declarations;
+    private final PodRollouts rollouts;
+    private final ReleaseStatus status;
+    private final RecentStep prepared = new RecentStep();
+    private final RecentStep applied = new RecentStep();
+    private @Nullable Release idle;
+    private Instant idleUntil = Instant.MIN;
+
+    /** @param image the image that this controller runs */
+    public ReleaseReconciler(KubernetesClient client, HoldfastApi api, String image, InstantSource clock) {
+        this.client = client;
+        this.image = image;
+        this.clock = clock;
+        this.declarations = new Declarations(api, clock);
+        this.rollouts = new PodRollouts(client, api, clock);
+        this.status = new ReleaseStatus(client, clock);
+    }
+
+    /**
+     * Takes the steps that are possible now, and reports the result.
+     *
+     * @throws KubernetesClientException if the result cannot be reported
+     */
+    public void reconcileIfDue(Release release) {
+        if (release.equals(idle) && clock.instant().isBefore(idleUntil)) {
+            return;
+        }
+        Progress progress = status.report(release, tryReconcile(release));
+        idle = progress.state() == Progress.State.WAITING ? null : release;
+        idleUntil = clock.instant().plus(IDLE_INTERVAL);
+    }
+
+    private Progress tryReconcile(Release release) {
+        try {
+            return Progress.of(() -> reconcile(release));
+        } catch (RuntimeException e) {
+            log.error("Cannot process revision {}", release.settings().revision(), e);
+            return Progress.failed("internal error: " + e);
+        }
+    }
+
+    private Progress reconcile(Release release) {
+        // The second owner also exists in version 0.1.0, so a rollback to that version does not delete the databases.
+        List<ConfigMap> owners = new ArrayList<>();
+        for (String name : List.of(release.name(), release.observers())) {
+            ConfigMap owner = client.configMaps().withName(name).get();
+            if (owner == null || owner.isMarkedForDeletion()) {
+                return Progress.waiting("the ConfigMap " + name + " is missing or being deleted");
+            }
+            owners.add(owner);
+        }
+        ObjectApplier applier =
+                new ObjectApplier(client, owners, release.settings().writeStatus());
+        Inventory inventory = new Inventory(client, applier, release);
+        inventory.addRevision();
+        // An image that cannot be pulled thus changes nothing, and no version reads the release of another.
+        if (!image.equals(release.settings().controllerImage())) {
+            return Progress.waiting(
+                    "the controller with the image " + release.settings().controllerImage() + " has not started");
+        }
+        StatefulSet observers =
+                client.apps().statefulSets().withName(release.observers()).get();
+        List<Deployment> services = release.settings().services().stream()
+                .map(name -> client.apps().deployments().withName(name).get())
+                .toList();
+        if (!isOfRevision(observers, release)
+                || !services.stream().allMatch(service -> isOfRevision(service, release))) {
+            return Progress.waiting("the services have not been applied");
+        }
+        Progress servicesRolledOut =
+                services.stream().map(ReleaseReconciler::rolloutOf).reduce(Progress.DONE, Progress::and);
+
+        Progress converged = Progress.of(() -> DesiredState.read(
+                client,
+                release,
+                desired -> prepared.run(desired, () -> prepare(desired, inventory, applier))
+                        .then(() -> applied.run(
+                                desired, () -> servicesRolledOut.then(() -> apply(desired, inventory, applier))))));
+
+        List<StatefulSet> sets = findStatefulSets(inventory.objects().stream());
+        Progress pods = rollouts.advance(sets, observers, servicesRolledOut);
+        if (!converged.isDone()) {
+            return converged.and(pods);
+        }
+        // A new image can be the remedy for a parameter or an extension that the servers reject.
+        return sets.stream().allMatch(PodRollouts::isUpdated)
+                ? pods.and(Progress.of(() -> declarations.awaitEffect(release)))
+                : pods.then(() -> declarations.awaitEffect(release));
+    }
+
+    private Progress prepare(DesiredState desired, Inventory inventory, ObjectApplier applier) {
+        inventory.add(desired);
+        return findStatefulSets(obsolete(desired, inventory)).stream()
+                .map(set -> checkRemoval(set, inventory.confirmedRemovals()))
+                .reduce(Progress.DONE, Progress::and)
+                .then(() -> applier.validate(desired.objects()))
+                .then(() -> applier.apply(desired.storeObjects()));
+    }
+
+    /** The API checks this too, but cannot if the store has been lost, or if the values also replace the store. */
+    private static Progress checkRemoval(StatefulSet set, List<String> confirmed) {
+        if (PodRollouts.isStore(set) && !confirmed.contains(STORE_ID)) {
+            return Progress.failed(
+                    "the values would replace the store, and its data would not be moved; restore store.highlyAvailable"
+                            + " and store.external, or list " + STORE_ID + " in confirmRemovals");
+        }
+        boolean isRunning = set.getStatus() != null
+                && Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0) > 0;
+        return PodRollouts.clusterOf(set)
+                .filter(id -> isRunning && !confirmed.contains(id))
+                .map(id -> Progress.failed(
+                        "postgresClusters.%s is running, but is missing from the values; restore it, or upgrade with %1$s in confirmRemovals"
+                                .formatted(id)))
+                .orElse(Progress.DONE);
+    }
+
+    private Progress apply(DesiredState desired, Inventory inventory, ObjectApplier applier) {
+        return declarations
+                .declare(desired, inventory)
+                .then(() -> declarations.awaitRemovalOfNodes(desired.release(), stoppedClusters(inventory)))
+                .then(() -> applier.apply(desired.objects()))
+                .then(() -> findStatefulSets(obsolete(desired, inventory)).stream()
+                        .flatMap(set -> PodRollouts.clusterOf(set).stream())
+                        .map(declarations::awaitRemovalOfCluster)
+                        .reduce(Progress.DONE, Progress::and))
+                .then(() -> {
+                    obsolete(desired, inventory).forEach(applier::delete);
+                    inventory.retain(desired);
+                    return Progress.DONE;
+                });
+    }
+
+    private List<String> stoppedClusters(Inventory inventory) {
+        return findStatefulSets(inventory.objects().stream()).stream()
+                .filter(set -> set.getSpec().getReplicas() == 0)
+                .flatMap(set -> PodRollouts.clusterOf(set).stream())
+                .toList();
+    }
+
+    private Stream<ObjectReference> obsolete(DesiredState desired, Inventory inventory) {
+        Set<ObjectReference> kept = desired.references(client.getNamespace());
+        return inventory.objects().stream().filter(reference -> !kept.contains(reference));
+    }
+
+    private List<StatefulSet> findStatefulSets(Stream<ObjectReference> references) {
+        return references
+                .filter(ObjectReference::isStatefulSet)
+                .flatMap(reference -> Stream.ofNullable(
+                        client.apps().statefulSets().withName(reference.name()).get()))
+                .toList();
+    }
+
+    private static boolean isOfRevision(@Nullable HasMetadata object, Release release) {
+        return object != null
+                && release.settings()
+                        .revision()
+                        .equals(object.getMetadata().getAnnotations().get(Release.REVISION));
+    }
+
+    /** An older replica might reject a new field. Pods that cannot be scheduled matter only if an older one remains. */
+    private static Progress rolloutOf(Deployment service) {
+        return ObjectApplier.isRolledOut(service)
+                ? Progress.DONE
+                : Progress.waiting("the Deployment " + service.getMetadata().getName() + " is not rolled out");
+    }
+
+    /** Skips a step that was recently done for the same desired state, and has not been tried for another since. */
+    private final class RecentStep {
+
+        private String digest = "";
+        private Instant until = Instant.MIN;
+
+        Progress run(DesiredState desired, Supplier<Progress> step) {
+            if (digest.equals(desired.digest()) && clock.instant().isBefore(until)) {
+                return Progress.DONE;
+            }
+            digest = "";
+            Progress progress = step.get();
+            if (progress.isDone()) {
+                digest = desired.digest();
+                until = clock.instant().plus(RESYNC_INTERVAL);
+            }
+            return progress;
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.endtoend.ChartValues.Mistake;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
+
+/** Runs the Helm and kubectl commands that could take a database down, while clients write. The tests build on one another. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HelmRoutinesIT {
+
+    private TestNamespace namespace;
+    private ChartRelease release;
+
+    @BeforeAll
+    void install() throws Exception {
+        namespace = TestNamespace.create("routines");
+        release = new ChartRelease(namespace, "helm/holdfast");
+    }
+
+    @AfterEach
+    void removedNothingAndHasTheAcceptedValues() {
+        assertThat(release.unconfirmedRemovals()).isEmpty();
+        assertThat(release.mismatches()).isEmpty();
+    }
+
+    @AfterAll
+    void deleteNamespace() throws Exception {
+        if (namespace != null) {
+            namespace.delete();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void keepsThePodsInRefusedUpgradesAndRollbacks() throws Exception {
+        List<String> before = pods();
+        ChartValues values = release.accepted();
+
+        step("omitted values", () -> release.upgrade(values.with(Mistake.OMITTED), ""));
+        assertThat(release.revisions()).containsExactly(1);
+        step("invalid value", () -> release.upgrade(values.withNextTemplate().with(Mistake.INVALID), ""));
+        step("correction", () -> release.upgrade(values.withNextParameter(), ""));
+        step("rollback to the refused revision", () -> release.rollBack(2));
+        step("rollback to the first revision", () -> release.rollBack(1));
+
+        assertThat(pods()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(2)
+    void appliesARenderingTwiceAndPrunesNoDatabase() throws Exception {
+        List<String> before = pods();
+
+        step("rendered", () -> release.applyRendered(release.accepted().withNextParameter()));
+        step("pruned", () -> release.applyRendered(release.accepted().with(Mistake.OMITTED)));
+
+        assertThat(namespace.kubectl("logs deployment/holdfast-controller")).contains("postgresClusters.db is running");
+        assertThat(pods()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(3)
+    void switchesOverBeforeItRemovesThePrimary() throws Exception {
+        step("scale up", () -> release.upgrade(release.accepted().withReplicas(4), ""));
+        release.switchOverTo("db-3");
+
+        step("scale down", () -> release.upgrade(release.accepted().withReplicas(3), ""));
+
+        assertSwitchedOverFrom("db-3");
+        assertThat(namespace.kubectl("get service,pod holdfast-pg-db-3 --ignore-not-found"))
+                .isEmpty();
+    }
+
+    @Test
+    @Order(4)
+    void keepsTheLastStandbyDuringARestart() throws Exception {
+        release.switchOverTo("db-0");
+        List<String> before = pods();
+
+        step(
+                "restart",
+                () -> release.withStandbyDown(() -> {
+                    release.restart("pg-db");
+                    Thread.sleep(Duration.ofSeconds(15));
+                    assertThat(pods()).contains(before.get(0), before.get(2));
+                }));
+
+        assertThat(pods()).doesNotContainAnyElementsOf(before);
+        assertSwitchedOverFrom("db-0");
+    }
+
+    @Test
+    @Order(5)
+    void stopsAfterOneStandbyIfTheTemplateCannotStart() throws Exception {
+        List<String> before = pods();
+        String primary = release.database().primaryNode();
+
+        step("bad image", () -> release.upgrade(release.accepted().with(Mistake.BAD_IMAGE), " --rollback-on-failure"));
+
+        assertThat(pods()).filteredOn(before::contains).hasSize(2);
+        assertThat(release.database().primaryNode()).isEqualTo(primary);
+    }
+
+    @Test
+    @Order(6)
+    void replacesThePodsOfTheStoreWithASwitchover() throws Exception {
+        int events = namespace.control().get("/api/v1/store").path("events").size();
+
+        step("store", () -> release.upgrade(release.accepted().withNextStoreTemplate(), ""));
+
+        assertThat(namespace
+                        .control()
+                        .get("/api/v1/store")
+                        .path("events")
+                        .valueStream()
+                        .skip(events))
+                .filteredOn(event -> event.path("type").asString().equals("FAILOVER_STARTED"))
+                .singleElement()
+                .satisfies(event -> assertThat(event.path("message").asString()).containsIgnoringCase("switchover"));
+    }
+
+    @Test
+    @Order(7)
+    void removesADatabaseOnlyInTheUpgradeThatConfirmsIt() throws Exception {
+        String upgrade = "helm upgrade" + TestNamespace.RELEASE + TestNamespace.WAIT + " --force-conflicts"
+                + release.accepted().options();
+        String dev = " --set postgresClusters.dev.replicas=1,postgresClusters.dev.postgresql.listeners.readWrite=5434";
+        String objects = "get statefulset,service,secret -o name | grep -e -dev || true";
+        Shell shell = namespace.shell();
+        String withoutDev = lastRevision();
+        shell.run(upgrade + dev);
+        String before = namespace.kubectl(objects);
+
+        assertThat(shell.attempt("helm rollback holdfast " + withoutDev + TestNamespace.WAIT)
+                        .errors())
+                .contains("confirmRemovals");
+        assertThat(namespace.kubectl(objects)).isEqualTo(before);
+
+        shell.run(upgrade + " --set confirmRemovals={dev}");
+        String confirmed = lastRevision();
+        assertThat(namespace.kubectl(objects)).isEqualTo("secret/holdfast-pg-dev");
+
+        shell.run(upgrade + dev);
+        assertThat(shell.attempt("helm rollback holdfast " + confirmed + TestNamespace.WAIT)
+                        .errors())
+                .contains("confirmRemovals");
+        assertThat(namespace.kubectl(objects)).isEqualTo(before);
+    }
+
+    @Test
+    @Order(8)
+    void losesNoRowAndUninstallsExceptForTheVolumes() throws Exception {
+        assertThat(release.finish().lost()).isEmpty();
+
+        namespace.printLogs();
+        namespace.shell().run("helm uninstall holdfast --wait --cascade foreground --timeout 5m");
+
+        assertThat(namespace.kubectl("get statefulsets,services,pods,roles -o name -l app.kubernetes.io/name=holdfast"))
+                .isEmpty();
+        assertThat(namespace.kubectl("get pvc -o name")).contains("data-holdfast-pg-db-0", "data-holdfast-store-ha-0");
+    }
+
+    private void step(String name, ChartRelease.Action action) throws Exception {
+        System.out.println(name + ": longest_pause_ms=" + release.step(action).toMillis());
+    }
+
+    private void assertSwitchedOverFrom(String node) throws Exception {
+        JsonNode report = release.database().latestReport();
+        assertThat(report.path("kind").asString()).isEqualTo("SWITCHOVER");
+        assertThat(report.path("formerPrimary").asString()).isEqualTo(node);
+    }
+
+    private String lastRevision() throws Exception {
+        return namespace.shell().run("helm history holdfast | tail -n 1 | cut -f 1");
+    }
+
+    /** Returns the UIDs of the database's pods, by ordinal. */
+    private List<String> pods() throws Exception {
+        return namespace
+                .kubectl("get pods -l app.kubernetes.io/component=pg-db --no-headers -o custom-columns=:metadata.uid")
+                .lines()
+                .toList();
+    }
+}
