@@ -124,7 +124,7 @@ public class DataPlane {
             NanoClock nanoClock) {
         NodeClient client = new NodeClient(clients, requestHeadersFilter);
         return new ForwardingFilter(
-                table, nodes, recorder, client, new NodeProbes(clients, recorder, nanoClock), meters, nanoClock);
+                table, nodes, recorder, client, new NodeProbes(clients, nodes, recorder, nanoClock), meters, nanoClock);
     }
 
     @Bean

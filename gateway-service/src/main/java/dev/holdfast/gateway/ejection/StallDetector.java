@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A run is the requests that a node has received since its last response. The node has stalled if its run is too long
  * to be chance, and a peer has quickly served a request that was sent later. How long a run can be by chance is learned
- * from those that ended with a quick response. See docs/adr/0077-route-on-gateway-evidence.md.
+ * from those that a quick response ended while their first request kept waiting. See docs/adr/0077-route-on-gateway-evidence.md.
  *
  * <p>All times are nanoseconds on the monotonic clock. Thread-safe.
  */
@@ -57,7 +57,7 @@ public final class StallDetector {
      * The result of a check.
      *
      * @param stalled the nodes that have just been found stalled
-     * @param allSilent whether no node responds, so that there is no peer to compare with
+     * @param allSilent whether no node responds, not even the one that served last, so that there is no peer to compare with
      * @param failedRequests abandoned requests that have turned out to be failures
      * @param waited how long ago the first of them was sent
      */
@@ -83,7 +83,7 @@ public final class StallDetector {
         /** Requests whose clients have left, and that may have been long polls. */
         private int abandoned;
 
-        /** Whether abandoned requests have been counted as failures, so that the run is not chance. */
+        /** Whether the node is known to be at fault, so that the run is not chance and abandoned requests are failures. */
         private boolean hasFailed;
 
         /** When the last run ended that had such failures. Its remaining requests have waited for the same fault. */
@@ -91,6 +91,9 @@ public final class StallDetector {
 
         /** The least wait for this node. It outlasts the run. */
         private long toleratedWait;
+
+        /** The overtaken requests of the previous run, until it is clear that the node had not merely paused. */
+        private @Nullable Overtaken overtaken;
 
         synchronized void add(long key, long now, int limit) {
             if (length == 0) {
@@ -110,6 +113,11 @@ public final class StallDetector {
         synchronized void end() {
             length = 0;
             abandoned = 0;
+        }
+
+        /** Returns whether the request that was sent at the given time is one of this run. */
+        boolean includes(long sentAt) {
+            return length > 0 && sentAt - firstAt >= 0;
         }
 
         /** Returns the time since the last request; 0 if one is still waiting. */
@@ -147,6 +155,9 @@ public final class StallDetector {
     }
 
     private record Observed(int length, long at) {}
+
+    /** Requests that were still waiting {@code at} the response to a later one. */
+    private record Overtaken(int length, long firstSentAt, long at) {}
 
     private final Map<NodeId, Run> runs = new ConcurrentHashMap<>();
 
@@ -193,6 +204,10 @@ public final class StallDetector {
         Run run = runs.get(node);
         if (run != null) {
             synchronized (run) {
+                if (run.overtaken != null && sentAt - run.overtaken.firstSentAt() <= 0) {
+                    // After a pause, a node responds to all its requests at once, in any order.
+                    run.overtaken = null;
+                }
                 if (run.length > 0 && run.hasFailed) {
                     run.failedUntil = OptionalLong.of(now);
                 }
@@ -224,9 +239,28 @@ public final class StallDetector {
         if (run.requests - 1 > recentPeerRun.get()) {
             recentPeerRun.accumulateAndGet(run.requests - 1, Math::max);
         }
-        int overtaken = excess < 0 || run.hasFailed ? 0 : (int) Math.min(run.length, 1 + excess / SPACING);
-        if (overtaken > 0 && overtaken >= chanceRun(now)) {
-            longestChanceRun = new Observed(overtaken, now);
+        if (excess >= 0 && !run.hasFailed) {
+            run.overtaken = new Overtaken((int) Math.min(run.length, 1 + excess / SPACING), run.firstAt, now);
+        }
+    }
+
+    private void confirmChanceRun(Run run, long now) {
+        Overtaken overtaken = run.overtaken;
+        if (overtaken != null && now - overtaken.at() >= SPACING) {
+            run.overtaken = null;
+            if (overtaken.length() >= chanceRun(now)) {
+                longestChanceRun = new Observed(overtaken.length(), now);
+            }
+        }
+    }
+
+    /** Records that other evidence blames the node for the lack of a response to a request. */
+    public void recordAtFault(NodeId node, long sentAt) {
+        Run run = runs.get(node);
+        if (run != null) {
+            synchronized (run) {
+                run.hasFailed |= run.includes(sentAt);
+            }
         }
     }
 
@@ -251,7 +285,7 @@ public final class StallDetector {
             return false;
         }
         synchronized (run) {
-            boolean isOfRun = run.length > 0 && sentAt - run.firstAt >= 0;
+            boolean isOfRun = run.includes(sentAt);
             if (isOfRun ? run.hasFailed : run.failedUntil.isPresent() && sentAt - run.failedUntil.getAsLong() < 0) {
                 return true;
             }
@@ -317,14 +351,19 @@ public final class StallDetector {
      *
      * @param meanLatency the usual time to a response; 0 if it is unknown
      * @param serving tests whether a node is still in service
+     * @param healthy tests whether a node passes its health checks
      */
-    public Findings check(long now, long meanLatency, Predicate<NodeId> serving, EjectedNodes ejected) {
+    public Findings check(
+            long now, long meanLatency, Predicate<NodeId> serving, Predicate<NodeId> healthy, EjectedNodes ejected) {
         runs.keySet().removeIf(serving.negate());
         long witness = servedSentAt;
         long wait = Math.max(overdueAfter(servedWait), 2 * meanLatency);
         int full = requiredRun(MIN_RUN, now);
         int reduced = requiredRun(1, now);
-        boolean allSilent = clusterRun.isOverdue(full, now - wait);
+        boolean quiet = clusterRun.isOverdue(full, now - wait);
+        // Where most nodes hang, the one that works may just not have had its turn.
+        NodeId lastServing = quiet ? findUnsuspectedWitness(now - wait, healthy, ejected) : null;
+        boolean allSilent = quiet && lastServing == null;
         int peerRun = recentPeerRun.getAndSet(0);
         List<NodeId> stalled = new ArrayList<>();
         NodeId suspect = null;
@@ -336,14 +375,17 @@ public final class StallDetector {
             Run run = entry.getValue();
             // A node that returns from an ejection needs no peer to show that it has not recovered.
             boolean halfOpen = ejected.isHalfOpen(node) && !allSilent;
-            int required = halfOpen ? 1 : now - lastStallAt < STALL_MEMORY ? reduced : full;
+            // Such a node gets few requests at a time, or no more at all.
+            boolean restricted = halfOpen || ejected.contains(node);
+            int required = restricted ? 1 : now - lastStallAt < STALL_MEMORY ? reduced : full;
             synchronized (run) {
+                confirmChanceRun(run, now);
                 run.longestPeerRun = Math.max(run.longestPeerRun, peerRun);
                 long ownDeadline = now - Math.max(wait, run.toleratedWait);
-                // A half-open node gets few requests at a time.
-                boolean hasEnough = halfOpen ? run.requests >= Math.min(reduced, MIN_RUN) : run.exceedsPeers();
+                boolean hasEnough =
+                        halfOpen ? run.requests >= Math.min(reduced, MIN_RUN) : restricted || run.exceedsPeers();
                 boolean overdue = hasEnough && run.isOverdue(required, ownDeadline);
-                if (run.abandoned > 0 && (overdue || allSilent)) {
+                if (run.abandoned > 0 && (overdue || quiet)) {
                     waited = Math.max(waited, now - run.firstAt);
                     failed += run.failAbandoned();
                 }
@@ -359,13 +401,20 @@ public final class StallDetector {
                 }
             }
         }
-        trial.set(suspect);
+        trial.set(lastServing != null ? lastServing : suspect);
         if (!stalled.isEmpty()) {
             lastStallAt = now;
         }
         return stalled.isEmpty() && !allSilent && failed == 0
                 ? Findings.NONE
                 : new Findings(stalled, allSilent, failed, waited);
+    }
+
+    /** Returns the node that served last, unless it is out of use or has owed a response since the deadline. */
+    private @Nullable NodeId findUnsuspectedWitness(long deadline, Predicate<NodeId> healthy, EjectedNodes ejected) {
+        NodeId node = servedBy;
+        Run run = node == null || !healthy.test(node) || ejected.isExcluded(node) ? null : runs.get(node);
+        return run == null || run.isOverdue(1, deadline) ? null : node;
     }
 
     /** Returns the node whose next response, or lack of one, would tell most about the suspect. */

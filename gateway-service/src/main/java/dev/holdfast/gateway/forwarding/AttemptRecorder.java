@@ -20,7 +20,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /** Records the outcome of each attempt in the node's statistics, outlier detection, observer hints and metrics. */
@@ -141,36 +140,38 @@ public final class AttemptRecorder {
     /**
      * Ejects the nodes that have stalled, and lets their waiting requests move. Is cheap unless a check is due.
      *
-     * @param hasRecovered tests whether an unhealthy node passes its health check again
+     * @return the unhealthy nodes, if the others have served nothing for a while
      */
-    void checkStalls(ForwardedRequest request, long now, BiPredicate<Target, NodeStats> hasRecovered) {
+    List<Target> checkStalls(ForwardedRequest request, long now) {
         StallDetector detector = request.stallDetector();
         RoutedCluster cluster = detector.tryBeginCheck(now)
                 ? table.get().cluster(request.cluster().id())
                 : null;
         if (cluster == null) {
-            return;
+            return List.of();
         }
         StallDetector.Findings findings = detector.check(
                 now,
                 request.forwardingState().hedgeDelayEstimator().meanNanos(),
                 node -> cluster.serving(node) != null || cluster.isSpare(node),
+                node -> cluster.serving(node) instanceof Target target && target.healthy(),
                 outlierDetector.ejectedNodes(cluster.id()));
         for (int i = 0; i < findings.failedRequests(); i++) {
             meters.outcomes().recordBad(cluster.id(), findings.waited(), request.isRelayed());
         }
-        if (detector.needsLastResort(findings, now)
-                && cluster.settings().balancing().panicThreshold() > 0) {
-            List<NodeId> recovered = cluster.withLabels(request.route().nodes()).serving().stream()
-                    .filter(target ->
-                            !target.healthy() && hasRecovered.test(target, nodes.of(target.id(), cluster.id())))
-                    .map(Target::id)
-                    .toList();
-            detector.tryLastResort(recovered, now);
+        if (cluster.settings().ejection().consecutiveFailures() > 0) {
+            ejectStalled(cluster, findings, now);
         }
-        if (cluster.settings().ejection().consecutiveFailures() == 0) {
-            return;
+        if (!detector.needsLastResort(findings, now)
+                || cluster.settings().balancing().panicThreshold() == 0) {
+            return List.of();
         }
+        return cluster.withLabels(request.route().nodes()).serving().stream()
+                .filter(target -> !target.healthy())
+                .toList();
+    }
+
+    private void ejectStalled(RoutedCluster cluster, StallDetector.Findings findings, long now) {
         for (NodeId node : findings.stalled()) {
             NodeStats stats = nodes.of(node, cluster.id());
             meters.recordAttemptFailure(cluster.id(), node, STALLED);
@@ -285,6 +286,8 @@ public final class AttemptRecorder {
         } else if (!failure.isSlow()) {
             // The request is no longer waiting, so it is no evidence of a stall.
             request.stallDetector().recordEnded(attempt.target().id());
+        } else if (!responsive) {
+            request.stallDetector().recordAtFault(attempt.target().id(), request.nodeWaitStart(attempt));
         }
         long waited = now - request.nodeWaitStart(attempt);
         if (failure == AttemptFailure.HEDGED) {
@@ -372,14 +375,18 @@ public final class AttemptRecorder {
             return;
         }
         NodeId node = last.target().id();
-        if (isDown(request, last)
+        boolean down = isDown(request, last);
+        if (down) {
+            request.stallDetector().recordAtFault(node, request.nodeWaitStart(last));
+        }
+        if (down
                 || request.isHedged()
                 || !last.isConnected()
                 || last.nodeStats().wasLostSince(last.startedAt())
                 || request.stallDetector().recordAbandoned(node, request.nodeWaitStart(last))) {
             meters.outcomes().recordBad(request.cluster().id(), nanos, request.isRelayed());
         } else {
-            checkStalls(request, nanoClock.getAsLong(), (_, _) -> false);
+            var _ = checkStalls(request, nanoClock.getAsLong());
         }
     }
 }

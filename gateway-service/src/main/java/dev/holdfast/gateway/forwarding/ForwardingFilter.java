@@ -167,7 +167,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
         }
         Attempt attempt = new Attempt(request, node, nodeStats, nanoClock.getAsLong());
         request.recordAttempt(attempt);
-        probes.checkUnreachable(request, node.unreachable(), nodes);
+        probes.checkUnreachable(request, node.unreachable());
         return Mono.just(attempt);
     }
 

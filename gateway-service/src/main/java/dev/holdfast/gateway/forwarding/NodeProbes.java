@@ -5,6 +5,7 @@ import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpStatusClass;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -48,6 +50,8 @@ public final class NodeProbes {
 
     private final ProtocolClients clients;
 
+    private final NodeStatsRegistry nodes;
+
     private final AttemptRecorder recorder;
 
     private final LongSupplier nanoClock;
@@ -56,8 +60,10 @@ public final class NodeProbes {
 
     private final Map<NodeStats, Probe> healthChecks = newProbeMap();
 
-    public NodeProbes(ProtocolClients clients, AttemptRecorder recorder, LongSupplier nanoClock) {
+    public NodeProbes(
+            ProtocolClients clients, NodeStatsRegistry nodes, AttemptRecorder recorder, LongSupplier nanoClock) {
         this.clients = clients;
+        this.nodes = nodes;
         this.recorder = recorder;
         this.nanoClock = nanoClock;
     }
@@ -70,36 +76,49 @@ public final class NodeProbes {
     }
 
     /** Probes each of the nodes in the background, unless that was done just now. */
-    void checkUnreachable(ForwardedRequest request, List<Target> unreachable, NodeStatsRegistry nodes) {
+    void checkUnreachable(ForwardedRequest request, List<Target> unreachable) {
         for (Target target : unreachable) {
             var _ = probe(
                     request, target, nodes.of(target.id(), request.cluster().id()), RECONNECT_INTERVAL);
         }
     }
 
-    /** Looks for stalled nodes, with the means to find an unhealthy one that has recovered. */
+    /** Looks for stalled nodes and, if no node serves, for an unhealthy one that has recovered. */
     void checkStalls(ForwardedRequest request, long now) {
-        recorder.checkStalls(request, now, (target, node) -> passesHealthCheck(request, target, node));
+        List<Target> unhealthy = recorder.checkStalls(request, now);
+        if (!unhealthy.isEmpty()) {
+            List<NodeId> recovered = unhealthy.stream()
+                    .filter(target -> passesHealthCheck(request, target))
+                    .map(Target::id)
+                    .toList();
+            request.stallDetector().tryLastResort(recovered, now);
+        }
     }
 
-    /** Returns whether a recent {@code GET} of the check's path has succeeded, and otherwise sends one in the background. */
-    private boolean passesHealthCheck(ForwardedRequest request, Target target, NodeStats node) {
-        Probe created = new Probe();
-        Probe current = healthChecks.merge(
-                node, created, (last, _) -> last.isOlderThan(HEALTH_CHECK_INTERVAL) ? created : last);
-        if (current.equals(created)) {
-            var _ = clients.of(request.settings())
-                    .unpooled()
-                    .headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
-                    .get()
-                    .uri(checkUrl(request, target))
-                    .response()
-                    .map(response -> response.status().codeClass() == HttpStatusClass.SUCCESS)
-                    .timeout(request.settings().check().timeout())
-                    .onErrorReturn(false)
-                    .subscribe(created::complete);
-        }
-        return current.succeeded;
+    /** Returns whether a recent {@code GET} of the check's path has succeeded, and repeats it in the background. */
+    private boolean passesHealthCheck(ForwardedRequest request, Target target) {
+        NodeStats node = nodes.of(target.id(), request.cluster().id());
+        Probe known = healthChecks.get(node);
+        var _ = refresh(healthChecks, node, HEALTH_CHECK_INTERVAL, probe -> sendHealthCheck(request, target, probe));
+        return known != null && known.succeeded && !known.isOlderThan(HEALTH_CHECK_INTERVAL.multipliedBy(2));
+    }
+
+    private void sendHealthCheck(ForwardedRequest request, Target target, Probe probe) {
+        var _ = client(request)
+                .get()
+                .uri(checkUrl(request, target))
+                .response()
+                .map(response -> response.status().codeClass() == HttpStatusClass.SUCCESS)
+                .timeout(request.settings().check().timeout())
+                .onErrorReturn(false)
+                .subscribe(probe::complete);
+    }
+
+    /** The pool may be exhausted by the requests that are waiting. */
+    private HttpClient client(ForwardedRequest request) {
+        return clients.of(request.settings())
+                .unpooled()
+                .headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT));
     }
 
     private static String checkUrl(ForwardedRequest request, Target target) {
@@ -117,22 +136,25 @@ public final class NodeProbes {
     }
 
     private Probe probe(ForwardedRequest request, Target target, NodeStats node, Duration maxAge) {
-        Probe known = latest.get(node);
+        return refresh(latest, node, maxAge, probe -> send(request, target, node, probe));
+    }
+
+    /** Returns the node's probe. Of concurrent callers that find it missing or too old, one sends a new one. */
+    private Probe refresh(Map<NodeStats, Probe> probes, NodeStats node, Duration maxAge, Consumer<Probe> sender) {
+        Probe known = probes.get(node);
         if (known != null && !known.isOlderThan(maxAge)) {
             return known;
         }
-        // The pool may be exhausted by the requests that are waiting.
-        HttpClient client = clients.of(request.settings()).unpooled();
         Probe created = new Probe();
-        Probe current = latest.merge(node, created, (last, _) -> last.isOlderThan(maxAge) ? created : last);
+        Probe current = probes.merge(node, created, (last, _) -> last.isOlderThan(maxAge) ? created : last);
         if (current.equals(created)) {
-            send(client, request, target, node, created);
+            sender.accept(created);
         }
         return current;
     }
 
     /** The connection attempt outlasts the probe, because only the connect timeout shows that a node is unreachable. */
-    private void send(HttpClient client, ForwardedRequest request, Target target, NodeStats node, Probe probe) {
+    private void send(ForwardedRequest request, Target target, NodeStats node, Probe probe) {
         long startedAt = nanoClock.getAsLong();
         ClusterId cluster = request.cluster().id();
         AtomicBoolean connected = new AtomicBoolean();
@@ -141,7 +163,7 @@ public final class NodeProbes {
                 recorder.recordFailedProbe(target.id());
             }
         });
-        var _ = client.headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
+        var _ = client(request)
                 .doOnRequest((_, _) -> {
                     connected.set(true);
                     recorder.recordConnected(cluster, target.id());

@@ -165,7 +165,7 @@ public final class WarmUp implements SmartLifecycle {
         AttemptRecorder recorder = new AttemptRecorder(table, nodes, outlierDetector, hints, meters, clock, nanoClock);
         ProtocolClients clients = new ProtocolClients(pool, settings.upstream().connectTimeout(), ClientBundles.NONE);
         NodeClient client = new NodeClient(clients, new RequestHeadersFilter(settings.parseTrustedProxies()));
-        NodeProbes probes = new NodeProbes(clients, recorder, nanoClock);
+        NodeProbes probes = new NodeProbes(clients, nodes, recorder, nanoClock);
         FilteringWebHandler filters = new FilteringWebHandler(
                 List.of(
                         new RequestLifecycleFilter(recorder, meters, nanoClock),

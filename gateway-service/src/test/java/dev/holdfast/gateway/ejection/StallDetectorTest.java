@@ -13,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -65,7 +66,8 @@ class StallDetectorTest {
                     estimator.recordLatency(now - response.sentAt());
                 }
                 if (detector.tryBeginCheck(now)) {
-                    List<NodeId> found = detector.check(now, estimator.meanNanos(), nodes::contains, EjectedNodes.NONE)
+                    List<NodeId> found = detector.check(
+                                    now, estimator.meanNanos(), nodes::contains, _ -> true, EjectedNodes.NONE)
                             .stalled();
                     stalled.addAll(found);
                     nodes.removeAll(found);
@@ -124,7 +126,7 @@ class StallDetectorTest {
         List<Boolean> stalled = new ArrayList<>();
         for (long start = 0; start < 300_000 * MILLIS; start += 60_000 * MILLIS) {
             detector.recordSent(SLOWER, 0, start);
-            stalled.add(!detector.check(start + 600 * MILLIS, 0, _ -> true, halfOpen)
+            stalled.add(!detector.check(start + 600 * MILLIS, 0, _ -> true, _ -> true, halfOpen)
                     .stalled()
                     .isEmpty());
             detector.recordResponse(SLOWER, start, start + 600 * MILLIS, true);
@@ -141,7 +143,8 @@ class StallDetectorTest {
         detector.recordResponse(PEER, 990 * MILLIS, 1000 * MILLIS, true);
         IntStream.range(0, 3).forEach(_ -> detector.recordSent(SLOWER, 0, 2000 * MILLIS));
 
-        assertThat(detector.check(3000 * MILLIS, 0, _ -> true, halfOpen(SLOWER)).stalled())
+        assertThat(detector.check(3000 * MILLIS, 0, _ -> true, _ -> true, halfOpen(SLOWER))
+                        .stalled())
                 .containsExactly(SLOWER);
     }
 
@@ -152,19 +155,94 @@ class StallDetectorTest {
             detector.recordSent(SLOWER, 42, at);
             detector.recordAbandoned(SLOWER, at);
         }
-        assertThat(detector.check(6000 * MILLIS, 0, _ -> true, EjectedNodes.NONE)
+        assertThat(detector.check(6000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE)
                         .failedRequests())
                 .isEqualTo(3);
         detector.recordResponse(SLOWER, 7000 * MILLIS, 7010 * MILLIS, true);
-        assertThat(detector.check(8000 * MILLIS, 0, _ -> true, EjectedNodes.NONE))
+        assertThat(detector.check(8000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE))
                 .isEqualTo(StallDetector.Findings.NONE);
 
         IntStream.of(8000, 8100, 8200).forEach(at -> detector.recordSent(SLOWER, 0, at * MILLIS));
         detector.recordResponse(PEER, 8300 * MILLIS, 8310 * MILLIS, true);
 
-        assertThat(detector.check(9000 * MILLIS, 0, _ -> true, EjectedNodes.NONE)
+        assertThat(detector.check(9000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE)
                         .stalled())
                 .containsExactly(SLOWER);
+    }
+
+    /** Sends three requests to a node and then one that its peer serves, and returns the stalled nodes. */
+    private static List<NodeId> hangFor3Requests(StallDetector detector, long startMillis) {
+        IntStream.of(0, 100, 200).forEach(at -> detector.recordSent(SLOWER, 0, (startMillis + at) * MILLIS));
+        detector.recordResponse(PEER, (startMillis + 300) * MILLIS, (startMillis + 310) * MILLIS, true);
+        return detector.check((startMillis + 1000) * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE)
+                .stalled();
+    }
+
+    /** Lets a quick response overtake a request that was sent at 0. */
+    private static StallDetector overtaken(Consumer<StallDetector> before) {
+        StallDetector detector = new StallDetector(0);
+        detector.recordSent(SLOWER, 0, 0);
+        before.accept(detector);
+        detector.recordSent(SLOWER, 0, 1000 * MILLIS);
+        detector.recordResponse(SLOWER, 1000 * MILLIS, 1010 * MILLIS, true);
+        return detector;
+    }
+
+    private static boolean needsLongerRun(StallDetector detector) {
+        assertThat(detector.check(2000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE))
+                .isEqualTo(StallDetector.Findings.NONE);
+        return hangFor3Requests(detector, 3000).isEmpty();
+    }
+
+    @Test
+    void learnsFromASlowRequestOfAWorkingNode() {
+        assertThat(needsLongerRun(overtaken(_ -> {}))).isTrue();
+    }
+
+    @Test
+    void learnsNothingFromAPause() {
+        StallDetector detector = overtaken(_ -> {});
+        detector.recordResponse(SLOWER, 0, 1011 * MILLIS, true);
+
+        assertThat(needsLongerRun(detector)).isFalse();
+    }
+
+    @Test
+    void learnsNothingFromARequestThatLeftAFrozenNode() {
+        assertThat(needsLongerRun(overtaken(detector -> detector.recordAtFault(SLOWER, 0))))
+                .isFalse();
+    }
+
+    @Test
+    void findsAnEjectedNodeWithTheLastRequestThatItGot() {
+        StallDetector detector = new StallDetector(0);
+        detector.recordSent(SLOWER, 0, 0);
+        detector.recordResponse(PEER, 100 * MILLIS, 110 * MILLIS, true);
+        EjectedNodes ejected = EjectedNodes.NONE.with(SLOWER, new EjectedNodes.Expiry(10_000 * MILLIS, Instant.EPOCH));
+
+        assertThat(detector.check(1000 * MILLIS, 0, _ -> true, _ -> true, ejected)
+                        .stalled())
+                .containsExactly(SLOWER);
+    }
+
+    /** Otherwise the ejections of a cluster in which most nodes hang would end again and again. */
+    @Test
+    void triesTheNodeThatServedLastBeforeItFindsAllSilent() {
+        StallDetector detector = new StallDetector(0);
+        detector.recordSent(PEER, 0, 0);
+        detector.recordResponse(PEER, 0, 10 * MILLIS, true);
+        IntStream.of(100, 200, 300).forEach(at -> detector.recordSent(SLOWER, 0, at * MILLIS));
+
+        assertThat(detector.check(1000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE)
+                        .allSilent())
+                .isFalse();
+        assertThat(detector.takeTrial()).isEqualTo(PEER);
+
+        detector.recordSent(PEER, 0, 1000 * MILLIS);
+
+        assertThat(detector.check(2000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE)
+                        .allSilent())
+                .isTrue();
     }
 
     private static EjectedNodes halfOpen(NodeId node) {
