@@ -6,20 +6,28 @@
 {{- end }}
 
 {{/*
+The ConfigMaps that own the controller's objects. No value changes the name of the first, so only an uninstallation
+deletes it. The second also exists in version 0.1.0, so a rollback to that version does not delete the databases.
+*/}}
+{{- define "holdfast.controller.owners" }}
+  {{- list (print "holdfast-owner-" .Release.Name) (print (include "holdfast.fullname" .) "-health") | toJson }}
+{{- end }}
+
+{{/*
 The RBAC rules of the controller, by namespace. Every rule names its objects. Takes `root`, the `objects` that the
 controller applies, and the `secrets` that the declarations refer to.
 */}}
 {{- define "holdfast.controller.rules" }}
   {{- $home := .root.Release.Namespace }}
   {{- $fullname := include "holdfast.fullname" .root }}
-  {{- $anchors := list (print $fullname "-release") (print $fullname "-health") }}
+  {{- $owners := include "holdfast.controller.owners" .root | fromJsonArray }}
   {{- $status := list (printf "%s-release-%s" $fullname .root.revision) }}
   {{- $write := "get create patch delete" }}
   {{- $secrets := list (print $fullname "-release") }}
   {{- range .secrets }}{{ $secrets = append $secrets .name }}{{ end }}
   {{- /* Each grant is a list: the namespace, the API group, the resource, the verbs and the names. */}}
   {{- $grants := list
-    (list $home "" "configmaps" "get" $anchors)
+    (list $home "" "configmaps" "get" (append $owners (print $fullname "-release")))
     (list $home "" "secrets" "get" $secrets)
     (list $home "apps" "deployments" "get" (list (print $fullname "-region") (print $fullname "-failover") (print $fullname "-gateway")))
     (list $home "apps" "deployments" "get delete" $status)
@@ -27,7 +35,7 @@ controller applies, and the `secrets` that the declarations refer to.
     (list $home "apps" "statefulsets" "get" (list (print $fullname "-health"))) }}
   {{- if .root.Values.controller.writeStatus }}
     {{- $grants = append $grants (list $home "apps" "deployments/status" "patch" $status) }}
-    {{- $grants = append $grants (list $home "" "configmaps/finalizers" "update" $anchors) }}
+    {{- $grants = append $grants (list $home "" "configmaps/finalizers" "update" $owners) }}
   {{- end }}
   {{- $sets := dict (print $fullname "-health") (include "holdfast.siteObservers" (list .root .root.Values.site)) }}
   {{- $namespaces := list $home }}

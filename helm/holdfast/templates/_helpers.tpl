@@ -25,9 +25,9 @@ app.kubernetes.io/component: {{ . }}
   {{- if and (eq (get $labels "app.kubernetes.io/name") "holdfast") (eq (get $labels "app.kubernetes.io/instance") (first .).Release.Name) }}true{{ end }}
 {{- end }}
 
-{{/* Name, namespace and labels, in that order. Optional: `suffix`, `namespace`, `labels`. */}}
+{{/* Name, namespace and labels, in that order. Optional: `objectName` or `suffix`, `namespace`, `labels`. */}}
 {{- define "holdfast.metadata" -}}
-name: {{ include "holdfast.name" . }}{{ with .suffix }}-{{ . }}{{ end }}
+name: {{ .objectName | default (include "holdfast.name" .) }}{{ with .suffix }}-{{ . }}{{ end }}
 namespace: {{ .namespace | default .root.Release.Namespace | quote }}
 labels:
   {{- include "holdfast.selector" . | nindent 2 }}

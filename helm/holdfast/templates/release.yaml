@@ -46,6 +46,7 @@ the store needs go into a ConfigMap and a Secret, from which the controller appl
 {{- end }}
 {{- /* All sites declare the same resources, so that any of them can apply a change while another is lost. */}}
 {{- $owner := empty .Values.sites | ternary (printf "helm/%s/%s" .Release.Namespace .Release.Name) "helm/sites" }}
+{{- $owners := include "holdfast.controller.owners" . | fromJsonArray }}
 {{- $settings := dict
   "revision" .revision
   "helmRevision" $helmRevision
@@ -53,12 +54,18 @@ the store needs go into a ConfigMap and a Secret, from which the controller appl
   "owner" $owner
   "takeOwnership" (not (empty .Values.sites))
   "confirmRemovals" (.Values.confirmRemovals | default list)
+  "owners" $owners
   "services" $services
   "writeStatus" .Values.controller.writeStatus
   "hasSecrets" (not (empty $texts.secrets))
   "placeholders" ($declarations.secrets | default dict)
   "inherited" $inherited
   "rules" $rules }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "holdfast.metadata" (dict "root" . "component" "owner" "objectName" (first $owners)) | nindent 2 }}
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -22,14 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Declares the manifests of a release to Holdfast, and finds out when nodes and clusters may go. */
 final class Declarations {
 
     private static final Logger log = LoggerFactory.getLogger(Declarations.class);
-
-    private static final YAMLMapper YAML = YAMLMapper.shared();
 
     /** A switchover that is aborted, for example by a hook, must not interrupt clients again and again. */
     private static final Duration SWITCHOVER_INTERVAL = Duration.ofMinutes(1);
@@ -93,7 +90,7 @@ final class Declarations {
     /** Waits until the clusters report that their declarations are in effect. */
     Progress awaitEffect(Release release) {
         Progress progress = Progress.DONE;
-        for (JsonNode manifest : clusters(release)) {
+        for (JsonNode manifest : release.clusters()) {
             String id = Json.text(manifest, "id");
             progress = progress.and(
                     effectOf(api.region().get(ApiPath.of("clusters", id))).about("cluster/" + id));
@@ -180,7 +177,7 @@ final class Declarations {
 
     private Progress forEachDatabase(Release release, Function<Database, Progress> step) {
         Progress progress = Progress.DONE;
-        for (JsonNode manifest : clusters(release)) {
+        for (JsonNode manifest : release.clusters()) {
             progress = progress.and(findDatabase(manifest)
                     .map(step)
                     .orElse(Progress.DONE)
@@ -205,12 +202,5 @@ final class Declarations {
                     .forEach(standby -> members.add(standby.asString()));
             return new Database(id, nodes, Json.text(view, "primary"), members);
         });
-    }
-
-    private static List<JsonNode> clusters(Release release) {
-        return release.manifests().stream()
-                .flatMap(manifests -> YAML.readTree(manifests).path("items").valueStream())
-                .filter(manifest -> Json.text(manifest, "kind").equals("Cluster"))
-                .toList();
     }
 }

@@ -1,19 +1,24 @@
 package dev.holdfast.controller.release;
 
+import dev.holdfast.cli.output.Json;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * The contents of the release's ConfigMap, which templates/release.yaml of the chart renders.
  *
  * @param prefix the prefix of the names of the release's objects
  * @param manifests the input of {@code holdfast apply}; empty for a witness
+ * @param clusters those of the manifests that declare a cluster
  * @param objects the Kubernetes objects to apply, except for Secrets, as YAML documents
  */
-public record Release(String prefix, Settings settings, Optional<String> manifests, String objects) {
+public record Release(
+        String prefix, Settings settings, Optional<String> manifests, List<JsonNode> clusters, String objects) {
 
     /** The annotation with which the chart marks the objects that belong to a revision. */
     static final String REVISION = "holdfast.dev/revision";
@@ -23,6 +28,7 @@ public record Release(String prefix, Settings settings, Optional<String> manifes
      *
      * @param revision a digest of the chart's version, the values and {@code helmRevision}
      * @param helmRevision the number of the upgrade that rendered it; 0 for any other rendering
+     * @param owners the ConfigMaps with whose deletion Kubernetes deletes the controller's objects
      * @param services the Deployments that must run this revision before it is declared
      * @param hasSecrets whether the Secret with the ConfigMap's name has more objects
      * @param placeholders the source of each secret in the manifests
@@ -36,6 +42,7 @@ public record Release(String prefix, Settings settings, Optional<String> manifes
             String owner,
             boolean takeOwnership,
             List<String> confirmRemovals,
+            List<String> owners,
             List<String> services,
             boolean writeStatus,
             boolean hasSecrets,
@@ -45,6 +52,16 @@ public record Release(String prefix, Settings settings, Optional<String> manifes
 
     /** A key of a Secret in the release's namespace. */
     record SecretKey(String name, String key) {}
+
+    /** Parses the manifests. */
+    static Release of(String prefix, Settings settings, Optional<String> manifests, String objects) {
+        List<JsonNode> clusters = manifests.stream()
+                .flatMap(
+                        text -> YAMLMapper.shared().readTree(text).path("items").valueStream())
+                .filter(manifest -> Json.text(manifest, "kind").equals("Cluster"))
+                .toList();
+        return new Release(prefix, settings, manifests, clusters, objects);
+    }
 
     /** Returns the name of the release's ConfigMap and Secret. */
     String name() {
@@ -61,7 +78,7 @@ public record Release(String prefix, Settings settings, Optional<String> manifes
         return new ObjectReference("apps/v1", "Deployment", namespace, statusName());
     }
 
-    /** Returns the name of the observers' StatefulSet and ConfigMap. */
+    /** Returns the name of the observers' StatefulSet. */
     String observers() {
         return prefix + "-health";
     }

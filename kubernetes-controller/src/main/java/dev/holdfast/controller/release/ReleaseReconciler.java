@@ -93,9 +93,8 @@ public final class ReleaseReconciler {
     }
 
     private Progress reconcile(Release release) {
-        // The second owner also exists in version 0.1.0, so a rollback to that version does not delete the databases.
         List<ConfigMap> owners = new ArrayList<>();
-        for (String name : List.of(release.name(), release.observers())) {
+        for (String name : release.settings().owners()) {
             ConfigMap owner = client.configMaps().withName(name).get();
             if (owner == null || owner.isMarkedForDeletion()) {
                 return Progress.waiting("the ConfigMap " + name + " is missing or being deleted");
@@ -124,13 +123,10 @@ public final class ReleaseReconciler {
                 services.stream().map(ReleaseReconciler::rolloutOf).reduce(Progress.DONE, Progress::and);
 
         Progress converged = Progress.of(() -> DesiredState.read(
-                client,
-                release,
-                desired -> prepared.run(desired, () -> prepare(desired, inventory, applier))
-                        .then(() -> applied.run(
-                                desired, () -> servicesRolledOut.then(() -> apply(desired, inventory, applier))))));
+                client, release, desired -> converge(desired, inventory, applier, servicesRolledOut)));
 
-        List<StatefulSet> sets = findStatefulSets(inventory.objects().stream());
+        // They are read again, because the previous step may have changed them.
+        List<StatefulSet> sets = findStatefulSets(inventory);
         Progress pods = rollouts.advance(sets, observers, servicesRolledOut);
         if (!converged.isDone()) {
             return converged.and(pods);
@@ -141,13 +137,38 @@ public final class ReleaseReconciler {
                 : pods.then(() -> declarations.awaitEffect(release));
     }
 
-    private Progress prepare(DesiredState desired, Inventory inventory, ObjectApplier applier) {
-        inventory.add(desired);
-        return findStatefulSets(obsolete(desired, inventory)).stream()
-                .map(set -> checkRemoval(set, inventory.confirmedRemovals()))
-                .reduce(Progress.DONE, Progress::and)
-                .then(() -> applier.validate(desired.objects()))
-                .then(() -> applier.apply(desired.storeObjects()));
+    private Progress converge(DesiredState desired, Inventory inventory, ObjectApplier applier, Progress services) {
+        List<StatefulSet> sets = findStatefulSets(inventory);
+        Set<ObjectReference> kept = desired.references(client.getNamespace());
+        List<StatefulSet> omitted = sets.stream()
+                .filter(set -> !kept.contains(ObjectReference.of(set)))
+                .toList();
+        // With the sizes in the key, the effect of kubectl scale is undone at once.
+        String key = desired.digest()
+                + sets.stream().map(set -> set.getSpec().getReplicas()).toList();
+        Supplier<Progress> prepare = () -> {
+            inventory.add(desired);
+            return omitted.stream()
+                    .map(set -> checkRemoval(set, inventory.confirmedRemovals()))
+                    .reduce(Progress.DONE, Progress::and)
+                    .then(() -> applier.validate(desired.objects()))
+                    .then(() -> applier.apply(desired.storeObjects()));
+        };
+        Supplier<Progress> apply = () -> services.then(() -> declarations.declare(desired, inventory))
+                .then(() -> declarations.awaitRemovalOfNodes(desired.release(), stoppedClusters(sets)))
+                .then(() -> applier.apply(desired.objects()))
+                .then(() -> omitted.stream()
+                        .flatMap(set -> PodRollouts.clusterOf(set).stream())
+                        .map(declarations::awaitRemovalOfCluster)
+                        .reduce(Progress.DONE, Progress::and))
+                .then(() -> {
+                    inventory.objects().stream()
+                            .filter(reference -> !kept.contains(reference))
+                            .forEach(applier::delete);
+                    inventory.retain(desired);
+                    return Progress.DONE;
+                });
+        return prepared.run(key, prepare).then(() -> applied.run(key, apply));
     }
 
     /** The API checks this too, but cannot if the store has been lost, or if the values also replace the store. */
@@ -167,36 +188,15 @@ public final class ReleaseReconciler {
                 .orElse(Progress.DONE);
     }
 
-    private Progress apply(DesiredState desired, Inventory inventory, ObjectApplier applier) {
-        return declarations
-                .declare(desired, inventory)
-                .then(() -> declarations.awaitRemovalOfNodes(desired.release(), stoppedClusters(inventory)))
-                .then(() -> applier.apply(desired.objects()))
-                .then(() -> findStatefulSets(obsolete(desired, inventory)).stream()
-                        .flatMap(set -> PodRollouts.clusterOf(set).stream())
-                        .map(declarations::awaitRemovalOfCluster)
-                        .reduce(Progress.DONE, Progress::and))
-                .then(() -> {
-                    obsolete(desired, inventory).forEach(applier::delete);
-                    inventory.retain(desired);
-                    return Progress.DONE;
-                });
-    }
-
-    private List<String> stoppedClusters(Inventory inventory) {
-        return findStatefulSets(inventory.objects().stream()).stream()
+    private static List<String> stoppedClusters(List<StatefulSet> sets) {
+        return sets.stream()
                 .filter(set -> set.getSpec().getReplicas() == 0)
                 .flatMap(set -> PodRollouts.clusterOf(set).stream())
                 .toList();
     }
 
-    private Stream<ObjectReference> obsolete(DesiredState desired, Inventory inventory) {
-        Set<ObjectReference> kept = desired.references(client.getNamespace());
-        return inventory.objects().stream().filter(reference -> !kept.contains(reference));
-    }
-
-    private List<StatefulSet> findStatefulSets(Stream<ObjectReference> references) {
-        return references
+    private List<StatefulSet> findStatefulSets(Inventory inventory) {
+        return inventory.objects().stream()
                 .filter(ObjectReference::isStatefulSet)
                 .flatMap(reference -> Stream.ofNullable(
                         client.apps().statefulSets().withName(reference.name()).get()))
@@ -217,20 +217,20 @@ public final class ReleaseReconciler {
                 : Progress.waiting("the Deployment " + service.getMetadata().getName() + " is not rolled out");
     }
 
-    /** Skips a step that was recently done for the same desired state, and has not been tried for another since. */
+    /** Skips a step that was recently done for the same key, and has not been tried for another since. */
     private final class RecentStep {
 
-        private String digest = "";
+        private String lastKey = "";
         private Instant until = Instant.MIN;
 
-        Progress run(DesiredState desired, Supplier<Progress> step) {
-            if (digest.equals(desired.digest()) && clock.instant().isBefore(until)) {
+        Progress run(String key, Supplier<Progress> step) {
+            if (lastKey.equals(key) && clock.instant().isBefore(until)) {
                 return Progress.DONE;
             }
-            digest = "";
+            lastKey = "";
             Progress progress = step.get();
             if (progress.isDone()) {
-                digest = desired.digest();
+                lastKey = key;
                 until = clock.instant().plus(RESYNC_INTERVAL);
             }
             return progress;

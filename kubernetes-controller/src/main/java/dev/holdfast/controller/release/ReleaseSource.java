@@ -54,7 +54,7 @@ public final class ReleaseSource {
         Function<String, Optional<String>> key =
                 name -> Optional.ofNullable(source.getProperty(name)).map(Object::toString);
         return key.apply("settings")
-                .map(settings -> new Release(
+                .map(settings -> Release.of(
                         prefix,
                         client.getKubernetesSerialization().unmarshal(settings, Release.Settings.class),
                         key.apply("manifests"),

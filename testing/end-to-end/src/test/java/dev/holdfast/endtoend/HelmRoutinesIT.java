@@ -83,6 +83,8 @@ class HelmRoutinesIT {
         assertSwitchedOverFrom("db-3");
         assertThat(namespace.kubectl("get service,pod holdfast-pg-db-3 --ignore-not-found"))
                 .isEmpty();
+
+        step("kubectl scale", () -> namespace.kubectl("scale statefulset/holdfast-pg-db --replicas 2"));
     }
 
     @Test
@@ -165,6 +167,11 @@ class HelmRoutinesIT {
     @Order(8)
     void losesNoRowAndUninstallsExceptForTheVolumes() throws Exception {
         assertThat(release.finish().lost()).isEmpty();
+
+        // A tool that prunes deletes both of these when fullnameOverride changes.
+        List<String> before = pods();
+        namespace.kubectl("delete configmap holdfast-release holdfast-health --cascade foreground");
+        assertThat(pods()).isEqualTo(before);
 
         namespace.printLogs();
         namespace.shell().run("helm uninstall holdfast --wait --cascade foreground --timeout 5m");
