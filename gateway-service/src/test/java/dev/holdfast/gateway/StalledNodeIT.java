@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -208,6 +209,9 @@ class StalledNodeIT {
         await().until(this::badRequests, bad -> bad == sent.size());
         assertThat(TestNode.requestCount(nodes) - before).isEqualTo(sent.size());
         assertThat(isEjected()).isFalse();
+        assertThat(gateway.activity().failingNodes(Instant.now(), Instant.EPOCH))
+                .extracting(node -> node.node().value())
+                .containsExactlyInAnyOrder("node-1", "node-2");
     }
 
     /** Round robin would send every page to one node, and every poll to the other. */

@@ -3,6 +3,7 @@ package dev.holdfast.gateway.ejection;
 import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,12 +59,12 @@ public final class StallDetector {
      *
      * @param stalled the nodes that have just been found stalled
      * @param allSilent whether no node responds, not even the one that served last, so that there is no peer to compare with
-     * @param failedRequests abandoned requests that have turned out to be failures
+     * @param failedRequests for each node, the abandoned requests that have turned out to be failures
      * @param waited how long ago the first of them was sent
      */
-    public record Findings(List<NodeId> stalled, boolean allSilent, int failedRequests, long waited) {
+    public record Findings(List<NodeId> stalled, boolean allSilent, Map<NodeId, Integer> failedRequests, long waited) {
 
-        public static final Findings NONE = new Findings(List.of(), false, 0, 0);
+        public static final Findings NONE = new Findings(List.of(), false, Map.of(), 0);
     }
 
     /** Guarded by itself. */
@@ -368,7 +369,7 @@ public final class StallDetector {
         List<NodeId> stalled = new ArrayList<>();
         NodeId suspect = null;
         long suspectSince = now;
-        int failed = 0;
+        Map<NodeId, Integer> failed = new HashMap<>();
         long waited = 0;
         for (Map.Entry<NodeId, Run> entry : runs.entrySet()) {
             NodeId node = entry.getKey();
@@ -387,7 +388,7 @@ public final class StallDetector {
                 boolean overdue = hasEnough && run.isOverdue(required, ownDeadline);
                 if (run.abandoned > 0 && (overdue || quiet)) {
                     waited = Math.max(waited, now - run.firstAt);
-                    failed += run.failAbandoned();
+                    failed.put(node, run.failAbandoned());
                 }
                 if (overdue && (halfOpen || witness - run.decisiveAt(required) > 0)) {
                     run.endAsStalled();
@@ -405,7 +406,7 @@ public final class StallDetector {
         if (!stalled.isEmpty()) {
             lastStallAt = now;
         }
-        return stalled.isEmpty() && !allSilent && failed == 0
+        return stalled.isEmpty() && !allSilent && failed.isEmpty()
                 ? Findings.NONE
                 : new Findings(stalled, allSilent, failed, waited);
     }

@@ -156,9 +156,12 @@ public final class AttemptRecorder {
                 node -> cluster.serving(node) != null || cluster.isSpare(node),
                 node -> cluster.serving(node) instanceof Target target && target.healthy(),
                 outlierDetector.ejectedNodes(cluster.id()));
-        for (int i = 0; i < findings.failedRequests(); i++) {
-            meters.outcomes().recordBad(cluster.id(), findings.waited(), request.isRelayed());
-        }
+        findings.failedRequests().forEach((node, count) -> {
+            nodes.of(node, cluster.id()).recordFailure(new ObservedFailure(clock.instant(), STALLED));
+            for (int i = 0; i < count; i++) {
+                meters.outcomes().recordBad(cluster.id(), findings.waited(), request.isRelayed());
+            }
+        });
         if (cluster.settings().ejection().consecutiveFailures() > 0) {
             ejectStalled(cluster, findings, now);
         }

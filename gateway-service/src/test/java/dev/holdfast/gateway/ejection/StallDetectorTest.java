@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.ejection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import dev.holdfast.gateway.retry.HedgeDelayEstimator;
 import dev.holdfast.model.id.NodeId;
@@ -157,7 +158,7 @@ class StallDetectorTest {
         }
         assertThat(detector.check(6000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE)
                         .failedRequests())
-                .isEqualTo(3);
+                .containsOnly(entry(SLOWER, 3));
         detector.recordResponse(SLOWER, 7000 * MILLIS, 7010 * MILLIS, true);
         assertThat(detector.check(8000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE))
                 .isEqualTo(StallDetector.Findings.NONE);
