@@ -49,6 +49,9 @@ public final class StallDetector {
     /** For this long after a stall, the likely cause of an overdue request is another stalled node. */
     private static final long STALL_MEMORY = Duration.ofSeconds(10).toNanos();
 
+    /** A quiet service has too few requests to test each node in time, so its silence for this long counts as a stall. */
+    private static final long LONG_SILENCE = Duration.ofSeconds(2).toNanos();
+
     /** When no node has served for this long, each unhealthy one gets one request in this time. */
     private static final long LAST_RESORT_INTERVAL = Duration.ofSeconds(1).toNanos();
 
@@ -176,6 +179,9 @@ public final class StallDetector {
     private volatile Observed longestChanceRun;
     private volatile long lastStallAt;
 
+    /** When a response last ended a silence of all nodes. */
+    private volatile long resumedAt;
+
     /** The most recently sent request that was served. One of two concurrent updates may be lost. */
     private volatile long servedSentAt;
 
@@ -189,6 +195,7 @@ public final class StallDetector {
         nextCheck = new AtomicLong(now);
         longestChanceRun = new Observed(0, now);
         lastStallAt = now - STALL_MEMORY;
+        resumedAt = now - SPACING;
         servedSentAt = now;
     }
 
@@ -219,7 +226,7 @@ public final class StallDetector {
                 run.end();
             }
         }
-        clusterRun.end();
+        endSilence(served && now - sentAt < MIN_WAIT, now);
         if (!served) {
             errorsInRow.incrementAndGet();
         } else if (errorsInRow.get() > 0) {
@@ -232,6 +239,20 @@ public final class StallDetector {
             servedWait = now - sentAt;
             servedBy = node;
             servedSentAt = sentAt;
+        }
+    }
+
+    private void endSilence(boolean servedQuickly, long now) {
+        synchronized (clusterRun) {
+            if (clusterRun.length >= MIN_RUN) {
+                resumedAt = now;
+                if (servedQuickly
+                        && clusterRun.length >= requiredRun(MIN_RUN, now)
+                        && now - clusterRun.firstAt >= LONG_SILENCE) {
+                    lastStallAt = now;
+                }
+            }
+            clusterRun.end();
         }
     }
 
@@ -365,6 +386,8 @@ public final class StallDetector {
         // Where most nodes hang, the one that works may just not have had its turn.
         NodeId lastServing = quiet ? findUnsuspectedWitness(now - wait, healthy, ejected) : null;
         boolean allSilent = quiet && lastServing == null;
+        // If all nodes have waited for the same thing, such as a lock, the others are about to respond too.
+        boolean resuming = now - resumedAt < SPACING;
         int peerRun = recentPeerRun.getAndSet(0);
         List<NodeId> stalled = new ArrayList<>();
         NodeId suspect = null;
@@ -385,7 +408,7 @@ public final class StallDetector {
                 long ownDeadline = now - Math.max(wait, run.toleratedWait);
                 boolean hasEnough =
                         halfOpen ? run.requests >= Math.min(reduced, MIN_RUN) : restricted || run.exceedsPeers();
-                boolean overdue = hasEnough && run.isOverdue(required, ownDeadline);
+                boolean overdue = hasEnough && !resuming && run.isOverdue(required, ownDeadline);
                 if (run.abandoned > 0 && (overdue || quiet)) {
                     waited = Math.max(waited, now - run.firstAt);
                     failed.put(node, run.failAbandoned());

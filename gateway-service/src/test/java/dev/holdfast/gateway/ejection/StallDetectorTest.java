@@ -8,8 +8,10 @@ import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates services behind round robin, on a virtual clock. The seed of a run is its index. */
 class StallDetectorTest {
@@ -48,6 +51,9 @@ class StallDetectorTest {
         private final Queue<Response> responses = new PriorityQueue<>(Comparator.comparingLong(Response::at));
         private final Set<NodeId> hanging = new HashSet<>();
         private final List<NodeId> stalled = new ArrayList<>();
+        private final Map<NodeId, Long> hangingSince = new HashMap<>();
+        private double jitter = 1;
+        private long longestWait;
         private long now;
         private long nextRequestAt;
         private int turn;
@@ -70,16 +76,20 @@ class StallDetectorTest {
                     List<NodeId> found = detector.check(
                                     now, estimator.meanNanos(), nodes::contains, _ -> true, EjectedNodes.NONE)
                             .stalled();
+                    found.forEach(
+                            node -> longestWait = Math.max(longestWait, now - hangingSince.getOrDefault(node, now)));
                     stalled.addAll(found);
                     nodes.removeAll(found);
                 }
                 for (;
                         nextRequestAt <= now;
-                        nextRequestAt += (long) ((0.5 + random.nextDouble()) * 1000 * MILLIS / rate)) {
+                        nextRequestAt += (long) ((1 + jitter * (random.nextDouble() - 0.5)) * 1000 * MILLIS / rate)) {
                     NodeId trial = detector.takeTrial();
                     NodeId node = trial != null ? trial : nodes.get(turn++ % nodes.size());
                     detector.recordSent(node, 0, now);
-                    if (!hanging.contains(node)) {
+                    if (hanging.contains(node)) {
+                        hangingSince.putIfAbsent(node, now);
+                    } else {
                         responses.add(
                                 new Response(node, now, now + (long) (latencyMillis.applyAsDouble(random) * MILLIS)));
                     }
@@ -105,6 +115,32 @@ class StallDetectorTest {
 
             assertThat(service.stalled).as("seed %d", seed).containsExactlyInAnyOrderElementsOf(service.hanging);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void findsSevenHangingNodesOfEightBeforeTheClientsOfAQuietServiceGiveUp(int working) {
+        Service service = new Service(8, 2, 0);
+        service.jitter = 0;
+        service.run(10, StallDetectorTest::fast);
+        service.hanging.addAll(service.nodes);
+        service.hanging.remove(service.nodes.get(working));
+
+        service.run(15, StallDetectorTest::fast);
+
+        assertThat(service.stalled).containsExactlyInAnyOrderElementsOf(service.hanging);
+        assertThat(service.longestWait).isLessThan(4000 * MILLIS);
+    }
+
+    @Test
+    void findsNoNodeWhenAllResumeTogether() {
+        StallDetector detector = new StallDetector(0);
+        IntStream.of(0, 1000, 2000).forEach(at -> detector.recordSent(SLOWER, 0, at * MILLIS));
+        detector.recordSent(PEER, 0, 3000 * MILLIS);
+        detector.recordResponse(PEER, 3000 * MILLIS, 3010 * MILLIS, true);
+
+        assertThat(detector.check(3011 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE))
+                .isEqualTo(StallDetector.Findings.NONE);
     }
 
     @ParameterizedTest
