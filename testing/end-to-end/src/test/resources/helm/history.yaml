@@ -1,9 +1,12 @@
-# An installation that survives the drain of any of three Kubernetes nodes, with the default timeouts.
+# An installation with the default timeouts that two cores can run. The services that a switchover needs have one replica
+# each, on a Kubernetes node that is never drained.
 gateway:
-  replicas: 2
+  replicas: 1
   controlService: {type: NodePort}
-health: {replicas: 3}
-failover: {replicas: 2}
+  pod: &pinned
+    nodeSelector: {holdfast.dev/test-services: "true"}
+health: {replicas: 1, pod: *pinned}
+failover: {replicas: 1, pod: *pinned}
 store: {highlyAvailable: true}
 postgresDefaults:
   # The writers use the superuser.

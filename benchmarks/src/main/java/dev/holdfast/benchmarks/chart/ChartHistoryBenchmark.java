@@ -184,7 +184,7 @@ final class ChartHistoryBenchmark extends Benchmark {
                     if (!valid.equals(release.accepted())) {
                         release.upgrade(valid, "");
                     }
-                    release.drainNodeOf("pg-" + release.database().primaryNode());
+                    release.drainNodeOfPrimary();
                 });
         };
         boolean canLoseStandby = valid.equals(release.accepted())

@@ -32,7 +32,7 @@ public final class ChartRelease {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
-    private static final Duration WRITE_INTERVAL = Duration.ofMillis(20);
+    private static final Duration WRITE_INTERVAL = Duration.ofMillis(100);
 
     /** How long a standby stays down after a command, so that a wrong reaction has time to show. */
     private static final Duration FAULT_DURATION = Duration.ofSeconds(20);
@@ -58,6 +58,7 @@ public final class ChartRelease {
 
     private final TestNamespace namespace;
     private final String chart;
+    private final String serviceNode;
     private final Map<Integer, ChartValues> revisions = new TreeMap<>();
     private final List<String> removals = new ArrayList<>();
     private final List<String> mismatches = new ArrayList<>();
@@ -77,6 +78,8 @@ public final class ChartRelease {
     public ChartRelease(TestNamespace namespace, String chart) throws Exception {
         this.namespace = namespace;
         this.chart = " holdfast " + chart + " --set image.registry=$HOLDFAST_TEST_REGISTRY";
+        serviceNode = namespace.kubectl("get nodes -o jsonpath={.items[0].metadata.name}");
+        namespace.kubectl("label --overwrite node " + serviceNode + " holdfast.dev/test-services=true");
         namespace.shell().run("helm install" + this.chart + accepted.options() + WAIT);
         revisions.put(1, accepted);
         // The writers must be able to go on after a command has deleted the chart's own Service.
@@ -197,14 +200,24 @@ public final class ChartRelease {
         namespace.kubectl("rollout restart statefulset/holdfast-" + component);
     }
 
-    /** Drains the Kubernetes node of a pod, and returns it to service when the pods run elsewhere. */
-    public void drainNodeOf(String pod) throws Exception {
-        String node = namespace.kubectl("get pod holdfast-" + pod + " -o jsonpath={.spec.nodeName}");
+    /**
+     * Drains the Kubernetes node of the primary, and returns it to service when the pods run elsewhere. A primary on the
+     * node of the services is moved first.
+     */
+    public void drainNodeOfPrimary() throws Exception {
+        for (int ordinal = 0; findNodeOf(database().primaryNode()).equals(serviceNode); ordinal++) {
+            switchOverTo("db-" + ordinal);
+        }
+        String node = findNodeOf(database().primaryNode());
         try {
             namespace.kubectl("drain " + node + " --delete-emptydir-data --force --timeout 8m");
         } finally {
             namespace.kubectl("uncordon " + node);
         }
+    }
+
+    private String findNodeOf(String databaseNode) throws Exception {
+        return namespace.kubectl("get pod holdfast-pg-" + databaseNode + " -o jsonpath={.spec.nodeName}");
     }
 
     /** Runs the action while the servers in a standby's pod are frozen. Helm does not wait meanwhile. */
