@@ -154,7 +154,9 @@ public final class AttemptRecorder {
                 now,
                 request.forwardingState().hedgeDelayEstimator().meanNanos(),
                 node -> cluster.serving(node) != null || cluster.isSpare(node),
-                node -> cluster.serving(node) instanceof Target target && target.healthy(),
+                node -> Optional.ofNullable(cluster.serving(node))
+                        .filter(Target::healthy)
+                        .isPresent(),
                 outlierDetector.ejectedNodes(cluster.id()));
         findings.failedRequests().forEach((node, count) -> {
             nodes.of(node, cluster.id()).recordFailure(new ObservedFailure(clock.instant(), STALLED));
