@@ -240,8 +240,12 @@ public final class ChartRelease {
     public void switchOverTo(String node) throws Exception {
         if (!database().primaryNode().equals(node)) {
             control.post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + node + "\"}");
-            await().atMost(TIMEOUT).ignoreExceptions().until(database()::primaryNode, node::equals);
-            database().awaitHealthy(TIMEOUT);
+            await().atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .until(
+                            database()::primary,
+                            view -> view.path("primary").asString().equals(node)
+                                    && isSteady(view, accepted.replicas() - 1));
         }
     }
 
@@ -326,15 +330,16 @@ public final class ChartRelease {
         facts.put(
                 "nodes", control.get(DatabaseControl.CLUSTER).at("/spec/nodes").size() == accepted.replicas());
         facts.put("work_mem", query("SHOW work_mem").equals(accepted.workMegabytes() + "MB"));
-        JsonNode primary = database().primary();
-        facts.put(
-                "quorum",
-                primary.path("phase").asString().equals("STEADY")
-                        && primary.at("/guaranteed/standbys").size() == ready - 1);
+        facts.put("quorum", isSteady(database().primary(), ready - 1));
         return facts.entrySet().stream()
                 .filter(fact -> !fact.getValue())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.joining(", "));
+    }
+
+    private static boolean isSteady(JsonNode primary, int standbys) {
+        return primary.path("phase").asString().equals("STEADY")
+                && primary.at("/guaranteed/standbys").size() == standbys;
     }
 
     private static boolean hasTemplate(JsonNode set, int template) {

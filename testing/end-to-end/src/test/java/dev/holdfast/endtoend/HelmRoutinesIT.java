@@ -170,7 +170,7 @@ class HelmRoutinesIT {
 
         // A tool that prunes deletes both of these when fullnameOverride changes.
         List<String> before = pods();
-        namespace.kubectl("delete configmap holdfast-release holdfast-health --cascade foreground");
+        namespace.kubectl("delete configmap holdfast-release holdfast-health --cascade=foreground");
         assertThat(pods()).isEqualTo(before);
 
         namespace.printLogs();
