@@ -139,36 +139,44 @@ public final class ReleaseReconciler {
 
     private Progress converge(DesiredState desired, Inventory inventory, ObjectApplier applier, Progress services) {
         List<StatefulSet> sets = findStatefulSets(inventory);
-        Set<ObjectReference> kept = desired.references(client.getNamespace());
-        List<StatefulSet> omitted = sets.stream()
-                .filter(set -> !kept.contains(ObjectReference.of(set)))
-                .toList();
-        // With the sizes in the key, the effect of kubectl scale is undone at once.
+        // With the sizes in the key, the next examination undoes the effect of kubectl scale.
         String key = desired.digest()
                 + sets.stream().map(set -> set.getSpec().getReplicas()).toList();
-        Supplier<Progress> prepare = () -> {
-            inventory.add(desired);
-            return omitted.stream()
-                    .map(set -> checkRemoval(set, inventory.confirmedRemovals()))
-                    .reduce(Progress.DONE, Progress::and)
-                    .then(() -> applier.validate(desired.objects()))
-                    .then(() -> applier.apply(desired.storeObjects()));
-        };
-        Supplier<Progress> apply = () -> services.then(() -> declarations.declare(desired, inventory))
+        return prepared.run(key, () -> prepare(desired, sets, inventory, applier))
+                .then(() -> applied.run(key, () -> services.then(() -> apply(desired, sets, inventory, applier))));
+    }
+
+    private Progress prepare(DesiredState desired, List<StatefulSet> sets, Inventory inventory, ObjectApplier applier) {
+        inventory.add(desired);
+        return omitted(sets, desired)
+                .map(set -> checkRemoval(set, inventory.confirmedRemovals()))
+                .reduce(Progress.DONE, Progress::and)
+                .then(() -> applier.validate(desired.objects()))
+                .then(() -> applier.apply(desired.storeObjects()));
+    }
+
+    private Progress apply(DesiredState desired, List<StatefulSet> sets, Inventory inventory, ObjectApplier applier) {
+        Progress removable = declarations
+                .declare(desired, inventory)
                 .then(() -> declarations.awaitRemovalOfNodes(desired.release(), stoppedClusters(sets)))
                 .then(() -> applier.apply(desired.objects()))
-                .then(() -> omitted.stream()
+                .then(() -> omitted(sets, desired)
                         .flatMap(set -> PodRollouts.clusterOf(set).stream())
                         .map(declarations::awaitRemovalOfCluster)
-                        .reduce(Progress.DONE, Progress::and))
-                .then(() -> {
-                    inventory.objects().stream()
-                            .filter(reference -> !kept.contains(reference))
-                            .forEach(applier::delete);
-                    inventory.retain(desired);
-                    return Progress.DONE;
-                });
-        return prepared.run(key, prepare).then(() -> applied.run(key, apply));
+                        .reduce(Progress.DONE, Progress::and));
+        if (removable.isDone()) {
+            Set<ObjectReference> kept = desired.references(client.getNamespace());
+            inventory.objects().stream()
+                    .filter(reference -> !kept.contains(reference))
+                    .forEach(applier::delete);
+            inventory.retain(desired);
+        }
+        return removable;
+    }
+
+    private Stream<StatefulSet> omitted(List<StatefulSet> sets, DesiredState desired) {
+        Set<ObjectReference> kept = desired.references(client.getNamespace());
+        return sets.stream().filter(set -> !kept.contains(ObjectReference.of(set)));
     }
 
     /** The API checks this too, but cannot if the store has been lost, or if the values also replace the store. */

@@ -245,7 +245,7 @@ public final class ChartRelease {
                     .until(
                             database()::primary,
                             view -> view.path("primary").asString().equals(node)
-                                    && isSteady(view, accepted.replicas() - 1));
+                                    && DatabaseControl.isHealthy(view, accepted.replicas() - 1));
         }
     }
 
@@ -330,16 +330,11 @@ public final class ChartRelease {
         facts.put(
                 "nodes", control.get(DatabaseControl.CLUSTER).at("/spec/nodes").size() == accepted.replicas());
         facts.put("work_mem", query("SHOW work_mem").equals(accepted.workMegabytes() + "MB"));
-        facts.put("quorum", isSteady(database().primary(), ready - 1));
+        facts.put("quorum", DatabaseControl.isHealthy(database().primary(), ready - 1));
         return facts.entrySet().stream()
                 .filter(fact -> !fact.getValue())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.joining(", "));
-    }
-
-    private static boolean isSteady(JsonNode primary, int standbys) {
-        return primary.path("phase").asString().equals("STEADY")
-                && primary.at("/guaranteed/standbys").size() == standbys;
     }
 
     private static boolean hasTemplate(JsonNode set, int template) {

@@ -71,7 +71,7 @@ public final class DatabaseControl {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     JsonNode primary = primary();
-                    return durability(primary) == durability && isHealthy(primary);
+                    return durability(primary) == durability && isHealthy(primary, STANDBYS);
                 });
     }
 
@@ -93,14 +93,14 @@ public final class DatabaseControl {
                 .atMost(timeout)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> isHealthy(primary()));
+                .until(() -> isHealthy(primary(), STANDBYS));
     }
 
-    private static boolean isHealthy(JsonNode primary) {
+    static boolean isHealthy(JsonNode primary, int standbys) {
         return primary.path("phase").asString().equals("STEADY")
                 && primary.path("pendingDataLossChecks").isEmpty()
                 && (durability(primary) == Durability.ASYNC
-                        || primary.path("guaranteed").path("standbys").size() == STANDBYS);
+                        || primary.path("guaranteed").path("standbys").size() == standbys);
     }
 
     private static Durability durability(JsonNode primary) {
