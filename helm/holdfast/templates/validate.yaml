@@ -303,6 +303,10 @@
         {{- fail (printf "%s.postgresVersion must remain %s, the version of its data (got %v); for a major upgrade, add a cluster with upgradeFrom" $key .value $version) }}
       {{- end }}
     {{- end }}
+    {{- $hasTls := $live.spec.template.spec.volumes | toJson | contains `"name":"holdfast-tls"` }}
+    {{- if and $isRolledOut (ne $component "store") (ne $hasTls $.Values.tls.enabled) (not (has $id $.Values.confirmRemovals)) }}
+      {{- fail (printf "tls.enabled must remain %t, because the pods of %s cannot change it one at a time; to accept an interruption, list %s in confirmRemovals (see docs/guides/tls.md)" $hasTls $key $id) }}
+    {{- end }}
   {{- else }}
     {{- if has $id $.Values.confirmRemovals }}
     {{- else if $isStore }}

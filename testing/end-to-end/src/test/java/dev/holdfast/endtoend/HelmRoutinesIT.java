@@ -51,6 +51,8 @@ class HelmRoutinesIT {
         ChartValues values = release.accepted();
 
         step("omitted values", () -> release.upgrade(values.with(Mistake.OMITTED), ""));
+        String withoutTls = "helm upgrade" + TestNamespace.RELEASE + values.options() + " --set tls.enabled=false";
+        assertThat(namespace.shell().attempt(withoutTls).errors()).contains("tls.enabled must remain true");
         assertThat(release.revisions()).containsExactly(1);
         step("invalid value", () -> release.upgrade(values.withNextTemplate().with(Mistake.INVALID), ""));
         step("correction", () -> release.upgrade(values.withNextParameter(), ""));
