@@ -5,8 +5,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.pem.PemContent;
 import org.springframework.boot.ssl.pem.PemSslStore;
@@ -22,7 +24,15 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
  */
 public final class PemSocketFactory extends SSLSocketFactory {
 
+    /**
+     * Spring Boot 4.1 passes the key through a PKCS #12 key store, whose password-based encryption costs several times as
+     * much CPU time as a handshake. A process uses the same files for nearly all of its connections.
+     */
+    private static volatile @Nullable Loaded latest;
+
     private final SSLSocketFactory delegate;
+
+    private record Loaded(List<String> files, SSLSocketFactory factory) {}
 
     /**
      * Reads the files that the connection properties name.
@@ -30,9 +40,19 @@ public final class PemSocketFactory extends SSLSocketFactory {
      * @throws IOException if a property is not set, or its file cannot be read
      */
     public PemSocketFactory(Properties properties) throws IOException {
-        delegate = bundle(read(properties, "sslcert"), read(properties, "sslkey"), read(properties, "sslrootcert"))
-                .createSslContext()
-                .getSocketFactory();
+        List<String> files =
+                List.of(read(properties, "sslcert"), read(properties, "sslkey"), read(properties, "sslrootcert"));
+        delegate = load(files);
+    }
+
+    private static SSLSocketFactory load(List<String> files) {
+        Loaded loaded = latest;
+        if (loaded == null || !loaded.files().equals(files)) {
+            SslBundle bundle = bundle(files.get(0), files.get(1), files.get(2));
+            loaded = new Loaded(files, bundle.createSslContext().getSocketFactory());
+            latest = loaded;
+        }
+        return loaded.factory();
     }
 
     /**
