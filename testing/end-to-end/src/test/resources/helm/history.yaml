@@ -9,6 +9,8 @@ health: {replicas: 1, pod: *pinned}
 failover: {replicas: 1, pod: *pinned}
 store: {highlyAvailable: true}
 postgresDefaults:
+  # As in production, a database outweighs the services that a drain starts on its Kubernetes node.
+  resources: {requests: {cpu: 400m}}
   # The writers use the superuser.
   superuserAccess: true
   postgresql:
