@@ -4,6 +4,7 @@ import dev.holdfast.controller.api.Progress;
 import dev.holdfast.controller.rollout.PodRollouts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -98,6 +99,14 @@ record DesiredState(Release release, List<HasMetadata> objects, Map<String, Stri
         return objects.stream()
                 .filter(object -> PodRollouts.componentOf(object).matches("(tls-)?store(-ha|-keys|-record)?"))
                 .toList();
+    }
+
+    /** Returns the number of pods that the release gives to the StatefulSet; empty if it omits that. */
+    Optional<Integer> replicasOf(StatefulSet set) {
+        return objects.stream()
+                .filter(object -> ObjectReference.of(object).equals(ObjectReference.of(set)))
+                .map(object -> ((StatefulSet) object).getSpec().getReplicas())
+                .findFirst();
     }
 
     /** Returns the objects that the controller may delete once a release omits them. */

@@ -161,7 +161,7 @@ final class Inventory {
         applier.put(new RoleBindingBuilder()
                 .withMetadata(metadata)
                 .withNewRoleRef("rbac.authorization.k8s.io", "Role", name)
-                .addNewSubject("", "ServiceAccount", release.prefix() + "-controller", client.getNamespace())
+                .addNewSubject("", "ServiceAccount", release.controller(), client.getNamespace())
                 .build());
     }
 

@@ -36,6 +36,9 @@ final class ObjectApplier {
     /** The fields come from the chart, and Helm must be able to take them back in a rollback to version 0.1.0. */
     private static final String FIELD_MANAGER = "helm";
 
+    /** The annotation of a StatefulSet with the number of pods that was last accepted. */
+    private static final String REPLICAS = "holdfast.dev/replicas";
+
     private static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
 
     /** Keeps a tool that recognizes the release's labels, or once applied the object, from pruning it. */
@@ -122,6 +125,11 @@ final class ObjectApplier {
             return Progress.waiting("it is being deleted");
         }
         HasMetadata object = client.getKubernetesSerialization().clone(desired);
+        if (object instanceof StatefulSet set) {
+            set.getMetadata()
+                    .getAnnotations()
+                    .put(REPLICAS, set.getSpec().getReplicas().toString());
+        }
         if (object instanceof Secret secret && live instanceof Secret existing) {
             // The type is immutable, and differs if the Secret was first rendered without access to the cluster.
             secret.setType(existing.getType());
@@ -148,6 +156,19 @@ final class ObjectApplier {
                 return Progress.failed(Progress.describe(e));
             }
             throw e;
+        }
+    }
+
+    /** Undoes {@code kubectl scale}. Needs neither the API nor a release that it accepts. */
+    void restoreReplicas(StatefulSet live) {
+        String accepted = live.getMetadata().getAnnotations().get(REPLICAS);
+        if (accepted != null && !accepted.equals(live.getSpec().getReplicas().toString())) {
+            client.resource(live)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"metadata\": {\"resourceVersion\": \"%s\"}, \"spec\": {\"replicas\": %s}}"
+                                    .formatted(live.getMetadata().getResourceVersion(), accepted));
+            log.info("Scaled {} back to {}", ObjectReference.of(live), accepted);
         }
     }
 

@@ -78,6 +78,11 @@ public record Release(
         return new ObjectReference("apps/v1", "Deployment", namespace, statusName());
     }
 
+    /** Returns the name of the controller's Deployment and ServiceAccount. */
+    String controller() {
+        return prefix + "-controller";
+    }
+
     /** Returns the name of the observers' StatefulSet. */
     String observers() {
         return prefix + "-health";

@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -101,15 +102,34 @@ public final class ReleaseReconciler {
             }
             owners.add(owner);
         }
+        String prefix = owners.getFirst().getData().get("prefix");
+        if (!release.prefix().equals(prefix)) {
+            return Progress.failed("fullnameOverride must remain " + prefix + ", because node addresses contain it");
+        }
         ObjectApplier applier =
                 new ObjectApplier(client, owners, release.settings().writeStatus());
         Inventory inventory = new Inventory(client, applier, release);
         inventory.addRevision();
-        // An image that cannot be pulled thus changes nothing, and no version reads the release of another.
-        if (!image.equals(release.settings().controllerImage())) {
-            return Progress.waiting(
-                    "the controller with the image " + release.settings().controllerImage() + " has not started");
-        }
+        findStatefulSets(inventory).forEach(applier::restoreReplicas);
+        return awaitOwnRollout(release).then(() -> advance(release, inventory, applier));
+    }
+
+    /**
+     * The controller's own pod is the first to try a revision. An image, a Secret or a common pod setting with which it
+     * cannot start thus changes nothing, and no version reads the release of another.
+     */
+    private Progress awaitOwnRollout(Release release) {
+        Deployment controller =
+                client.apps().deployments().withName(release.controller()).get();
+        return image.equals(release.settings().controllerImage())
+                        && isOfRevision(controller, release)
+                        && ObjectApplier.isRolledOut(controller)
+                ? Progress.DONE
+                : Progress.waiting("the Deployment %s with the image %s is not rolled out"
+                        .formatted(release.controller(), release.settings().controllerImage()));
+    }
+
+    private Progress advance(Release release, Inventory inventory, ObjectApplier applier) {
         StatefulSet observers =
                 client.apps().statefulSets().withName(release.observers()).get();
         List<Deployment> services = release.settings().services().stream()
@@ -139,17 +159,17 @@ public final class ReleaseReconciler {
 
     private Progress converge(DesiredState desired, Inventory inventory, ObjectApplier applier, Progress services) {
         List<StatefulSet> sets = findStatefulSets(inventory);
-        // With the sizes in the key, the next examination undoes the effect of kubectl scale.
+        // With the generations in the key, a template that was changed by hand is restored before it replaces a pod.
         String key = desired.digest()
-                + sets.stream().map(set -> set.getSpec().getReplicas()).toList();
+                + sets.stream().map(set -> set.getMetadata().getGeneration()).toList();
         return prepared.run(key, () -> prepare(desired, sets, inventory, applier))
                 .then(() -> applied.run(key, () -> services.then(() -> apply(desired, sets, inventory, applier))));
     }
 
     private Progress prepare(DesiredState desired, List<StatefulSet> sets, Inventory inventory, ObjectApplier applier) {
         inventory.add(desired);
-        return omitted(sets, desired)
-                .map(set -> checkRemoval(set, inventory.confirmedRemovals()))
+        return sets.stream()
+                .map(set -> checkRemoval(set, desired.replicasOf(set), inventory.confirmedRemovals()))
                 .reduce(Progress.DONE, Progress::and)
                 .then(() -> applier.validate(desired.objects()))
                 .then(() -> applier.apply(desired.storeObjects()));
@@ -160,7 +180,8 @@ public final class ReleaseReconciler {
                 .declare(desired, inventory)
                 .then(() -> declarations.awaitRemovalOfNodes(desired.release(), stoppedClusters(sets)))
                 .then(() -> applier.apply(desired.objects()))
-                .then(() -> omitted(sets, desired)
+                .then(() -> sets.stream()
+                        .filter(set -> desired.replicasOf(set).isEmpty())
                         .flatMap(set -> PodRollouts.clusterOf(set).stream())
                         .map(declarations::awaitRemovalOfCluster)
                         .reduce(Progress.DONE, Progress::and));
@@ -174,25 +195,28 @@ public final class ReleaseReconciler {
         return removable;
     }
 
-    private Stream<StatefulSet> omitted(List<StatefulSet> sets, DesiredState desired) {
-        Set<ObjectReference> kept = desired.references(client.getNamespace());
-        return sets.stream().filter(set -> !kept.contains(ObjectReference.of(set)));
-    }
-
-    /** The API checks this too, but cannot if the store has been lost, or if the values also replace the store. */
-    private static Progress checkRemoval(StatefulSet set, List<String> confirmed) {
+    /**
+     * The API checks omissions too, but cannot if the store has been lost, or if the values also replace the store.
+     *
+     * @param replicas those of the release; empty if it omits the StatefulSet
+     */
+    private static Progress checkRemoval(StatefulSet set, Optional<Integer> replicas, List<String> confirmed) {
+        if (replicas.orElse(0) > 0) {
+            return Progress.DONE;
+        }
         if (PodRollouts.isStore(set) && !confirmed.contains(STORE_ID)) {
             return Progress.failed(
                     "the values would replace the store, and its data would not be moved; restore store.highlyAvailable"
                             + " and store.external, or list " + STORE_ID + " in confirmRemovals");
         }
-        boolean isRunning = set.getStatus() != null
+        boolean isRunning = set.getSpec().getReplicas() > 0
+                && set.getStatus() != null
                 && Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0) > 0;
         return PodRollouts.clusterOf(set)
                 .filter(id -> isRunning && !confirmed.contains(id))
                 .map(id -> Progress.failed(
-                        "postgresClusters.%s is running, but is missing from the values; restore it, or upgrade with %1$s in confirmRemovals"
-                                .formatted(id)))
+                        "postgresClusters.%s is running, but is %s the values; restore it, or upgrade with %1$s in confirmRemovals"
+                                .formatted(id, replicas.isEmpty() ? "missing from" : "hibernated in")))
                 .orElse(Progress.DONE);
     }
 

@@ -59,7 +59,9 @@ final class RolloutDecider {
         }
         return roles.steady()
                 && !roles.isPrimary(pod)
-                && pods.stream().allMatch(other -> other.isReady() || (other.outdated() && !roles.isPrimary(other)));
+                && pods.stream()
+                        .allMatch(other -> other.isReady()
+                                || (other.outdated() && other.phase() != Phase.TERMINATING && !roles.isPrimary(other)));
     }
 
     private static Progress readinessOf(PodState pod) {

@@ -31,6 +31,7 @@ class RolloutDeciderTest {
             READY* READY* UNREADY             | 0    | true  | WAITING
             READY* READY* NOT_RUNNING!        | 0    | true  | FAILED
             READY* UNREADY* READY*            | 0    | true  | delete 1
+            READY* UNREADY* TERMINATING*      | 0    | true  | WAITING
             READY* UNREADY* NOT_RUNNING!      | 0    | true  | FAILED
             NOT_RUNNING* READY* NOT_RUNNING!  | 0    | false | FAILED
             READY* UNREADY* READY*            | 0    | false | WAITING
