@@ -42,9 +42,6 @@ store:
     - {region: east, zone: us-east-2a}
     - {region: witness, zone: us-west-1a}
 
-gateway:
-  replicas: 2
-
 postgresClusters:
   db:
     existingSecret: holdfast-credentials

@@ -1,4 +1,5 @@
-# The defaults run one replica of each service and a bundled store. values-production.yaml adds redundancy.
+# The defaults run two gateways, one replica of each control service, and a bundled store.
+# values-production.yaml adds redundancy.
 
 image:
   # Required. Where deploy/build-images pushed the images, such as registry.example.com/holdfast.
@@ -88,8 +89,9 @@ clusters: {}
 postgresClusters: {}
 
 # IDs of the clusters that may lose all serving nodes, all routes, a listener, published names or backup settings, and
-# of the DR plans that may lose steps, and of either that may be deleted while in use. holdfast-store lets the bundled
-# store be replaced. Use --set for one upgrade, so that later mistakes are still rejected. A rollback confirms nothing.
+# of the DR plans that may lose steps, and of either that may be deleted while in use. A running database also needs
+# its ID here to be hibernated. holdfast-store lets the store be replaced. Use --set for one upgrade, so that later
+# mistakes are still rejected. A rollback confirms nothing.
 confirmRemovals: []
 
 # DR plans by ID, each as the body of PUT /api/v1/dr-plans/{id}.
@@ -229,7 +231,8 @@ store:
 
 # gateway-service: HTTP and PostgreSQL traffic, the API, Swagger UI and the console.
 gateway:
-  replicas: 1
+  # All traffic passes through the gateways, so one must remain while the Kubernetes node of another is drained.
+  replicas: 2
   image: ""
   resources:
     requests: {cpu: 200m, memory: 512Mi}

@@ -29,7 +29,7 @@ controller applies, and the `secrets` that the declarations refer to.
   {{- $grants := list
     (list $home "" "configmaps" "get" (append $owners (print $fullname "-release")))
     (list $home "" "secrets" "get" $secrets)
-    (list $home "apps" "deployments" "get" (list (print $fullname "-region") (print $fullname "-failover") (print $fullname "-gateway")))
+    (list $home "apps" "deployments" "get" (list (print $fullname "-controller") (print $fullname "-region") (print $fullname "-failover") (print $fullname "-gateway")))
     (list $home "apps" "deployments" "get delete" $status)
     (list $home "apps" "deployments/scale" "patch" $status)
     (list $home "apps" "statefulsets" "get" (list (print $fullname "-health"))) }}
@@ -132,6 +132,8 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "holdfast.metadata" $controller | nindent 2 }}
+  annotations:
+    holdfast.dev/revision: {{ quote .revision }}
 spec:
   replicas: 1
   strategy:

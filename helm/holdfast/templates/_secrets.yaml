@@ -88,7 +88,28 @@ data:
   {{- end }}
 {{- end }}
 
-{{- if not .Values.auth.existingSecret }}
+{{- /* Repeats a generated Secret that the values no longer need, if kubectl apply --prune would delete it. */}}
+{{- define "holdfast.retiredSecret" }}
+{{- $secret := lookup "v1" "Secret" .root.Release.Namespace (include "holdfast.name" .) }}
+{{- $annotations := dig "metadata" "annotations" dict $secret }}
+{{- if and (hasKey $annotations "kubectl.kubernetes.io/last-applied-configuration") (hasKey $annotations "helm.sh/resource-policy") }}
+---
+apiVersion: v1
+kind: Secret
+type: {{ $secret.type }}
+metadata:
+  {{- include "holdfast.metadata" . | nindent 2 }}
+  annotations: {{ omit $annotations "kubectl.kubernetes.io/last-applied-configuration" | toJson }}
+data: {{ toJson $secret.data }}
+{{- end }}
+{{- end }}
+
+{{- if not (and .Values.tls.enabled (eq .Values.tls.issuer "helm") (not .Values.tls.authoritySecret)) }}
+  {{- include "holdfast.retiredSecret" (dict "root" . "component" "tls-ca") }}
+{{- end }}
+{{- if .Values.auth.existingSecret }}
+  {{- include "holdfast.retiredSecret" (dict "root" . "component" "auth") }}
+{{- else }}
   {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "auth" "keys" $keys) }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "store-keys" "keys" (list "store-encryption-keys")) }}

@@ -66,6 +66,12 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   {{- include "holdfast.metadata" (dict "root" . "component" "owner" "objectName" (first $owners)) | nindent 2 }}
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
+{{- /* A tool that renders without access to the cluster then fails, and prunes nothing, if fullnameOverride changes. */}}
+immutable: true
+data:
+  prefix: {{ quote $fullname }}
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -123,10 +123,6 @@
       {{- include "holdfast.validateLocality" (list $ (printf "store.nodes[%d]" $index) $node) }}
     {{- end }}
   {{- end }}
-  {{- /* Only an external store has this variable. */}}
-  {{- if and .highlyAvailable (lookup "apps/v1" "Deployment" $.Release.Namespace (print $fullname "-failover") | toJson | contains "HOLDFAST_STORE_USERNAME") }}
-    {{- fail (printf "store.highlyAvailable does not move the data of the external store; export a control-plane snapshot and delete the Deployment %s-failover first (see docs/guides/highly-available-store.md)" $fullname) }}
-  {{- end }}
 {{- end }}
 {{- if and .Values.prometheusRule.enabled (not .Values.serviceMonitor.enabled) }}
   {{- fail "prometheusRule.enabled requires serviceMonitor.enabled, which sets the labels that the rules select" }}
@@ -274,6 +270,17 @@
   {{- end }}
 {{- end }}
 
+{{- /* Only an external store has a user name. While a rollout is incomplete, the live URL may be the mistake. */}}
+{{- $failover := lookup "apps/v1" "Deployment" .Release.Namespace (print $fullname "-failover") }}
+{{- if and $failover (eq (int $failover.status.replicas) (int $failover.status.updatedReplicas)) (not (has "holdfast-store" .Values.confirmRemovals)) }}
+  {{- $environment := dict }}
+  {{- range (first $failover.spec.template.spec.containers).env }}{{ $_ := set $environment .name .value }}{{ end }}
+  {{- $database := get $environment "HOLDFAST_STORE_URL" | splitList "?" | first }}
+  {{- if and $failover.status.readyReplicas (hasKey $environment "HOLDFAST_STORE_USERNAME") (ne $database (splitList "?" .Values.store.external.url | first)) }}
+    {{- fail (printf "changing store.external.url from %s does not move the data; restore it, or list holdfast-store in confirmRemovals (see docs/guides/highly-available-store.md)" $database) }}
+  {{- end }}
+{{- end }}
+
 {{- /* The controller protects these too, but a refusal here changes nothing and leaves no revision in the history. */}}
 {{- $sets := include "holdfast.agentSets" . | fromYaml }}
 {{- if not (or .Values.store.highlyAvailable .Values.store.external.url) }}
@@ -296,15 +303,15 @@
     {{- end }}
     {{- /* While a rollout is incomplete, the live version may be the mistake that this upgrade corrects. */}}
     {{- $replicas := int $live.spec.replicas }}
-    {{- $isRolledOut := and $replicas (eq $replicas (int $live.status.readyReplicas)) (eq $replicas (int $live.status.updatedReplicas)) }}
+    {{- $isUpdated := and $live.status.readyReplicas (eq $replicas (int $live.status.updatedReplicas)) }}
     {{- $version := .postgresVersion }}
     {{- range (first $live.spec.template.spec.containers).env }}
-      {{- if and $isRolledOut (eq .name "REQUIRED_PG_MAJOR") $version (ne (int .value) (int $version)) }}
+      {{- if and $isUpdated (eq .name "REQUIRED_PG_MAJOR") $version (ne (int .value) (int $version)) }}
         {{- fail (printf "%s.postgresVersion must remain %s, the version of its data (got %v); for a major upgrade, add a cluster with upgradeFrom" $key .value $version) }}
       {{- end }}
     {{- end }}
     {{- $hasTls := $live.spec.template.spec.volumes | toJson | contains `"name":"holdfast-tls"` }}
-    {{- if and $isRolledOut (ne $component "store") (ne $hasTls $.Values.tls.enabled) (not (has $id $.Values.confirmRemovals)) }}
+    {{- if and $isUpdated (ne $component "store") (ne $hasTls $.Values.tls.enabled) (not (has $id $.Values.confirmRemovals)) }}
       {{- fail (printf "tls.enabled must remain %t, because the pods of %s cannot change it one at a time; to accept an interruption, list %s in confirmRemovals (see docs/guides/tls.md)" $hasTls $key $id) }}
     {{- end }}
   {{- else }}

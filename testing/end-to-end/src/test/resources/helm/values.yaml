@@ -1,5 +1,6 @@
 # The installation that HelmInstallIT tests. The sample pods become nodes of "web" through their Service's label.
 gateway:
+  replicas: 1
   service: {type: NodePort}
   controlService: {type: NodePort}
   postgresService: {type: NodePort}

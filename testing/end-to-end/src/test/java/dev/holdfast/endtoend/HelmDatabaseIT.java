@@ -213,7 +213,7 @@ class HelmDatabaseIT {
                 .isEqualTo("2Gi");
         assertThat(release.kubectl(pod)).isEqualTo(before);
 
-        shell.run(UPGRADE + dev + "postgresql.hibernated=true");
+        shell.run(UPGRADE + dev + "postgresql.hibernated=true,confirmRemovals={dev}");
         eventually()
                 .until(
                         () -> release.kubectl("get pods -l app.kubernetes.io/component=pg-dev -o name"),

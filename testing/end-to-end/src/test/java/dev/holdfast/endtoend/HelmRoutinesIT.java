@@ -51,13 +51,15 @@ class HelmRoutinesIT {
         ChartValues values = release.accepted();
 
         step("omitted values", () -> release.upgrade(values.with(Mistake.OMITTED), ""));
-        String withoutTls = "helm upgrade" + TestNamespace.RELEASE + values.options() + " --set tls.enabled=false";
-        assertThat(namespace.shell().attempt(withoutTls).errors()).contains("tls.enabled must remain true");
+        assertThat(errorsOfUpgrade("tls.enabled=false")).contains("tls.enabled must remain true");
         assertThat(release.revisions()).containsExactly(1);
         step("invalid value", () -> release.upgrade(values.withNextTemplate().with(Mistake.INVALID), ""));
         step("correction", () -> release.upgrade(values.withNextParameter(), ""));
         step("rollback to the refused revision", () -> release.rollBack(2));
         step("rollback to the first revision", () -> release.rollBack(1));
+        assertThat(errorsOfUpgrade("postgresClusters.db.postgresql.hibernated=true"))
+                .contains("hibernated in the values");
+        step("rollback of the hibernation", () -> release.rollBack(1));
 
         assertThat(pods()).isEqualTo(before);
     }
@@ -86,7 +88,10 @@ class HelmRoutinesIT {
         assertThat(namespace.kubectl("get service,pod holdfast-pg-db-3 --ignore-not-found"))
                 .isEmpty();
 
+        release.switchOverTo("db-0");
+        step("invalid value", () -> release.upgrade(release.accepted().with(Mistake.INVALID), ""));
         step("kubectl scale", () -> namespace.kubectl("scale statefulset/holdfast-pg-db --replicas 2"));
+        step("correction", () -> release.upgrade(release.accepted(), ""));
     }
 
     @Test
@@ -167,10 +172,37 @@ class HelmRoutinesIT {
 
     @Test
     @Order(8)
+    void protectsGeneratedSecretsAndAnExternalStore() throws Exception {
+        String render = "helm template" + TestNamespace.RELEASE
+                + release.accepted().options() + " --dry-run=server --take-ownership";
+        Shell shell = namespace.shell();
+
+        shell.run(
+                render + " | kubectl -n $HELM_NAMESPACE apply -f - -l 'app.kubernetes.io/component in (auth,tls-ca)'");
+        String retired = shell.run(render + " --set auth.existingSecret=other,tls.issuer=external");
+        assertThat(RenderedChart.find(retired, "Secret", "auth")).contains("admin-token");
+        assertThat(RenderedChart.find(retired, "Secret", "tls-ca")).contains("1.key");
+
+        // It stands in for failover-service of a release with an external store.
+        namespace.apply(
+                "sample-nodes.yaml",
+                "s/StatefulSet/Deployment/; /serviceName/d; s/name: web$/name: other-holdfast-failover/; s/replicas: 2/replicas: 1/;"
+                        + " s/env: ./&{name: HOLDFAST_STORE_USERNAME}, {name: HOLDFAST_STORE_URL, value: old}, /");
+        namespace.kubectl("rollout status deployment/other-holdfast-failover");
+        String other = "helm template other helm/holdfast --dry-run=server --set image.registry=example";
+        assertThat(shell.attempt(other).errors()).contains("changing store.external.url from old");
+        shell.run(other + ",confirmRemovals={holdfast-store}");
+    }
+
+    @Test
+    @Order(9)
     void losesNoRowAndUninstallsExceptForTheVolumes() throws Exception {
         assertThat(release.finish().lost()).isEmpty();
 
-        // A tool that prunes deletes both of these when fullnameOverride changes.
+        // A tool that cannot apply the owner of a release with other names prunes nothing.
+        String renamed = "helm template" + TestNamespace.RELEASE + " --set fullnameOverride=other"
+                + " | kubectl -n $HELM_NAMESPACE apply -f - -l app.kubernetes.io/component=owner";
+        assertThat(namespace.shell().attempt(renamed).errors()).contains("immutable");
         List<String> before = pods();
         namespace.kubectl("delete configmap holdfast-release holdfast-health --cascade=foreground");
         assertThat(pods()).isEqualTo(before);
@@ -185,6 +217,14 @@ class HelmRoutinesIT {
 
     private void step(String name, ChartRelease.Action action) throws Exception {
         System.out.println(name + ": longest_pause_ms=" + release.step(action).toMillis());
+    }
+
+    private String errorsOfUpgrade(String value) throws Exception {
+        return namespace
+                .shell()
+                .attempt("helm upgrade" + TestNamespace.RELEASE + TestNamespace.WAIT
+                        + release.accepted().options() + " --set " + value)
+                .errors();
     }
 
     private void assertSwitchedOverFrom(String node) throws Exception {
