@@ -87,21 +87,33 @@ final class Declarations {
                         "cluster/" + id + " has another owner, and still needs its pods; delete it through the API");
     }
 
-    /** Waits until the clusters report that their declarations are in effect. */
-    Progress awaitEffect(Release release) {
+    /**
+     * Waits until the clusters report that their declarations are in effect.
+     *
+     * @param arePodsReady whether all pods are updated and ready
+     */
+    Progress awaitEffect(Release release, boolean arePodsReady) {
         Progress progress = Progress.DONE;
         for (JsonNode manifest : release.clusters()) {
             String id = Json.text(manifest, "id");
-            progress = progress.and(
-                    effectOf(api.region().get(ApiPath.of("clusters", id))).about("cluster/" + id));
+            progress = progress.and(effectOf(api.region().get(ApiPath.of("clusters", id)), arePodsReady)
+                    .about("cluster/" + id));
         }
         return progress;
     }
 
-    private static Progress effectOf(JsonNode cluster) {
+    private static Progress effectOf(JsonNode cluster, boolean arePodsReady) {
         try {
             List<String> unmet =
                     AppliedConditions.findUnmet(cluster, cluster.path("version").asLong());
+            // Only a new image or parameter can resolve such an error, and none is left to take effect.
+            if (arePodsReady
+                    && unmet.size() == 1
+                    && cluster.at("/status/conditions")
+                            .findValuesAsString("reason")
+                            .contains("FAILING")) {
+                return Progress.failed(unmet.getFirst());
+            }
             return unmet.isEmpty() ? Progress.DONE : Progress.waiting(String.join("; ", unmet));
         } catch (CommandException e) {
             return Progress.failed(e.getMessage());

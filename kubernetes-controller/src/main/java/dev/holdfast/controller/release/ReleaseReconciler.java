@@ -152,9 +152,9 @@ public final class ReleaseReconciler {
             return converged.and(pods);
         }
         // A new image can be the remedy for a parameter or an extension that the servers reject.
-        return sets.stream().allMatch(PodRollouts::isUpdated)
-                ? pods.and(Progress.of(() -> declarations.awaitEffect(release)))
-                : pods.then(() -> declarations.awaitEffect(release));
+        return pods.isDone() || sets.stream().allMatch(PodRollouts::isUpdated)
+                ? pods.and(Progress.of(() -> declarations.awaitEffect(release, pods.isDone())))
+                : pods;
     }
 
     private Progress converge(DesiredState desired, Inventory inventory, ObjectApplier applier, Progress services) {

@@ -23,8 +23,8 @@ final class ReleaseStatus {
 
     private static final Logger log = LoggerFactory.getLogger(ReleaseStatus.class);
 
-    /** Helm gives up at the first report of a failure, but an image may be pulled at the second attempt. */
-    private static final Duration FAILURE_DELAY = Duration.ofSeconds(10);
+    /** Helm gives up at the first report of a failure, but pulling an image or creating an extension is retried after 10 s. */
+    private static final Duration FAILURE_DELAY = Duration.ofSeconds(15);
 
     private final KubernetesClient client;
     private final InstantSource clock;
