@@ -144,6 +144,30 @@ class HelmRoutinesIT {
 
     @Test
     @Order(7)
+    void protectsGeneratedSecretsAndAnExternalStore() throws Exception {
+        String render = "helm template" + TestNamespace.RELEASE
+                + release.accepted().options() + " --dry-run=server --take-ownership";
+        Shell shell = namespace.shell();
+
+        shell.run(
+                render + " | kubectl -n $HELM_NAMESPACE apply -f - -l 'app.kubernetes.io/component in (auth,tls-ca)'");
+        String retired = shell.run(render + " --set auth.existingSecret=other,tls.issuer=external");
+        assertThat(RenderedChart.find(retired, "Secret", "auth")).contains("admin-token");
+        assertThat(RenderedChart.find(retired, "Secret", "tls-ca")).contains("1.key");
+
+        // It stands in for failover-service of a release with an external store.
+        namespace.apply(
+                "sample-nodes.yaml",
+                "s/StatefulSet/Deployment/; /serviceName/d; s/name: web$/name: other-holdfast-failover/; s/replicas: 2/replicas: 1/;"
+                        + " s/env: ./&{name: HOLDFAST_STORE_USERNAME}, {name: HOLDFAST_STORE_URL, value: old}, /");
+        namespace.kubectl("rollout status deployment/other-holdfast-failover");
+        String other = "helm template other helm/holdfast --dry-run=server --take-ownership --set image.registry=example";
+        assertThat(shell.attempt(other).errors()).contains("changing store.external.url from old");
+        shell.run(other + ",confirmRemovals={holdfast-store}");
+    }
+
+    @Test
+    @Order(8)
     void removesADatabaseOnlyInTheUpgradeThatConfirmsIt() throws Exception {
         String upgrade = "helm upgrade" + TestNamespace.RELEASE + TestNamespace.WAIT + " --force-conflicts"
                 + release.accepted().options();
@@ -168,30 +192,6 @@ class HelmRoutinesIT {
                         .errors())
                 .contains("confirmRemovals");
         assertThat(namespace.kubectl(objects)).isEqualTo(before);
-    }
-
-    @Test
-    @Order(8)
-    void protectsGeneratedSecretsAndAnExternalStore() throws Exception {
-        String render = "helm template" + TestNamespace.RELEASE
-                + release.accepted().options() + " --dry-run=server --take-ownership";
-        Shell shell = namespace.shell();
-
-        shell.run(
-                render + " | kubectl -n $HELM_NAMESPACE apply -f - -l 'app.kubernetes.io/component in (auth,tls-ca)'");
-        String retired = shell.run(render + " --set auth.existingSecret=other,tls.issuer=external");
-        assertThat(RenderedChart.find(retired, "Secret", "auth")).contains("admin-token");
-        assertThat(RenderedChart.find(retired, "Secret", "tls-ca")).contains("1.key");
-
-        // It stands in for failover-service of a release with an external store.
-        namespace.apply(
-                "sample-nodes.yaml",
-                "s/StatefulSet/Deployment/; /serviceName/d; s/name: web$/name: other-holdfast-failover/; s/replicas: 2/replicas: 1/;"
-                        + " s/env: ./&{name: HOLDFAST_STORE_USERNAME}, {name: HOLDFAST_STORE_URL, value: old}, /");
-        namespace.kubectl("rollout status deployment/other-holdfast-failover");
-        String other = "helm template other helm/holdfast --dry-run=server --set image.registry=example";
-        assertThat(shell.attempt(other).errors()).contains("changing store.external.url from old");
-        shell.run(other + ",confirmRemovals={holdfast-store}");
     }
 
     @Test
