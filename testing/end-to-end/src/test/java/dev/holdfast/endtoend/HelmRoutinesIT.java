@@ -161,7 +161,8 @@ class HelmRoutinesIT {
                 "s/StatefulSet/Deployment/; /serviceName/d; s/name: web$/name: other-holdfast-failover/; s/replicas: 2/replicas: 1/;"
                         + " s/env: ./&{name: HOLDFAST_STORE_USERNAME}, {name: HOLDFAST_STORE_URL, value: old}, /");
         namespace.kubectl("rollout status deployment/other-holdfast-failover");
-        String other = "helm template other helm/holdfast --dry-run=server --take-ownership --set image.registry=example";
+        String other =
+                "helm template other helm/holdfast --dry-run=server --take-ownership --set image.registry=example";
         assertThat(shell.attempt(other).errors()).contains("changing store.external.url from old");
         shell.run(other + ",confirmRemovals={holdfast-store}");
     }
