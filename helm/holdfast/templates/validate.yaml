@@ -272,11 +272,12 @@
 
 {{- /* Only an external store has a user name. While a rollout is incomplete, the live URL may be the mistake. */}}
 {{- $failover := lookup "apps/v1" "Deployment" .Release.Namespace (print $fullname "-failover") }}
-{{- if and $failover (eq (int $failover.status.replicas) (int $failover.status.updatedReplicas)) (not (has "holdfast-store" .Values.confirmRemovals)) }}
+{{- if and $failover (not (has "holdfast-store" .Values.confirmRemovals)) }}
+  {{- $isServing := and $failover.status.readyReplicas (eq (int $failover.status.replicas) (int $failover.status.updatedReplicas)) }}
   {{- $environment := dict }}
   {{- range (first $failover.spec.template.spec.containers).env }}{{ $_ := set $environment .name .value }}{{ end }}
   {{- $database := get $environment "HOLDFAST_STORE_URL" | splitList "?" | first }}
-  {{- if and $failover.status.readyReplicas (hasKey $environment "HOLDFAST_STORE_USERNAME") (ne $database (splitList "?" .Values.store.external.url | first)) }}
+  {{- if and (or $isServing .Values.store.highlyAvailable) (hasKey $environment "HOLDFAST_STORE_USERNAME") (ne $database (splitList "?" .Values.store.external.url | first)) }}
     {{- fail (printf "changing store.external.url from %s does not move the data; restore it, or list holdfast-store in confirmRemovals (see docs/guides/highly-available-store.md)" $database) }}
   {{- end }}
 {{- end }}
