@@ -34,7 +34,7 @@ holdfast:
 
 {{- define "holdfast.postgres.pod" -}}
 spec:
-  terminationGracePeriodSeconds: {{ add (.values.switchoverTimeoutSeconds | default 0) 45 }}
+  terminationGracePeriodSeconds: {{ add (eq .component "store-ha" | ternary 10 .values.switchoverTimeoutSeconds) 45 }}
   {{- with .values.serviceAccountName }}
   serviceAccountName: {{ quote . }}
   {{- else }}
@@ -50,6 +50,9 @@ container:
     - {name: http, containerPort: 9401}
   {{- /* Ready means a writable primary or a streaming standby. That paces the replacement of pods, and evictions. */}}
   {{- include "holdfast.probes" (list .root "/readiness") | nindent 2 }}
+  {{- if eq .component "store-ha" }}
+  {{- include "holdfast.store.lifecycle" . | nindent 2 }}
+  {{- end }}
   env:
     {{- include "holdfast.placementEnv" . | nindent 4 }}
   volumeMounts:

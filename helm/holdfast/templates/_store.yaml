@@ -1,3 +1,10 @@
+{{- /* A drain evicts all pods at once, and the primaries of databases among them need the store for their switchovers. */}}
+{{- define "holdfast.store.lifecycle" -}}
+lifecycle:
+  preStop:
+    sleep: {seconds: 10}
+{{- end }}
+
 {{- define "holdfast.store.pod" -}}
 spec:
   terminationGracePeriodSeconds: 60
@@ -16,6 +23,7 @@ container:
     exec: {command: [pg_isready]}
     periodSeconds: 3
     timeoutSeconds: 5
+  {{- include "holdfast.store.lifecycle" . | nindent 2 }}
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: secrets, mountPath: /etc/holdfast/secrets, readOnly: true}
