@@ -48,6 +48,7 @@ controller applies, and the `secrets` that the declarations refer to.
     {{- end }}
   {{- end }}
   {{- range $set, $replicas := $sets }}
+    {{- $grants = append $grants (list $home "" "pods" $write (list (print $set "-pull"))) }}
     {{- range until (int $replicas) }}
       {{- $pod := printf "%s-%d" $set . }}
       {{- $grants = append $grants (list $home "" "pods" "get delete" (list $pod)) }}

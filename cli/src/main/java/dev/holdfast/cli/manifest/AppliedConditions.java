@@ -19,6 +19,12 @@ public final class AppliedConditions {
                 .toList();
     }
 
+    /** Returns whether a condition reports an error that is being retried, such as a missing extension. */
+    public static boolean isFailing(JsonNode resource) {
+        return of(resource).stream()
+                .anyMatch(condition -> Json.text(condition, "reason").equals("FAILING"));
+    }
+
     /**
      * Returns a line for each reason that a version of the resource is not in effect yet; none if it is.
      *

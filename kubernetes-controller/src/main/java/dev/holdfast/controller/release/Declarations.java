@@ -107,11 +107,7 @@ final class Declarations {
             List<String> unmet =
                     AppliedConditions.findUnmet(cluster, cluster.path("version").asLong());
             // Only a new image or parameter can resolve such an error, and none is left to take effect.
-            if (arePodsReady
-                    && unmet.size() == 1
-                    && cluster.at("/status/conditions")
-                            .findValuesAsString("reason")
-                            .contains("FAILING")) {
+            if (arePodsReady && unmet.size() == 1 && AppliedConditions.isFailing(cluster)) {
                 return Progress.failed(unmet.getFirst());
             }
             return unmet.isEmpty() ? Progress.DONE : Progress.waiting(String.join("; ", unmet));

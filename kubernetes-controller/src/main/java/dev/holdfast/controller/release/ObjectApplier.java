@@ -159,17 +159,18 @@ final class ObjectApplier {
         }
     }
 
-    /** Undoes {@code kubectl scale}. Needs neither the API nor a release that it accepts. */
-    void restoreReplicas(StatefulSet live) {
+    /** Undoes {@code kubectl scale}. Needs neither the API nor a release that it accepts. Returns the result. */
+    StatefulSet restoreReplicas(StatefulSet live) {
         String accepted = live.getMetadata().getAnnotations().get(REPLICAS);
-        if (accepted != null && !accepted.equals(live.getSpec().getReplicas().toString())) {
-            client.resource(live)
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            "{\"metadata\": {\"resourceVersion\": \"%s\"}, \"spec\": {\"replicas\": %s}}"
-                                    .formatted(live.getMetadata().getResourceVersion(), accepted));
-            log.info("Scaled {} back to {}", ObjectReference.of(live), accepted);
+        if (accepted == null || accepted.equals(live.getSpec().getReplicas().toString())) {
+            return live;
         }
+        log.info("Scaling {} back to {}", ObjectReference.of(live), accepted);
+        return client.resource(live)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"resourceVersion\": \"%s\"}, \"spec\": {\"replicas\": %s}}"
+                                .formatted(live.getMetadata().getResourceVersion(), accepted));
     }
 
     /** Server-side apply would keep the default of version 0.1.0, which is invalid with another type. */

@@ -110,8 +110,10 @@ public final class ReleaseReconciler {
                 new ObjectApplier(client, owners, release.settings().writeStatus());
         Inventory inventory = new Inventory(client, applier, release);
         inventory.addRevision();
-        findStatefulSets(inventory).forEach(applier::restoreReplicas);
-        return awaitOwnRollout(release).then(() -> advance(release, inventory, applier));
+        List<StatefulSet> sets = findStatefulSets(inventory).stream()
+                .map(applier::restoreReplicas)
+                .toList();
+        return awaitOwnRollout(release).then(() -> advance(release, sets, inventory, applier));
     }
 
     /**
@@ -129,7 +131,7 @@ public final class ReleaseReconciler {
                         .formatted(release.controller(), release.settings().controllerImage()));
     }
 
-    private Progress advance(Release release, Inventory inventory, ObjectApplier applier) {
+    private Progress advance(Release release, List<StatefulSet> before, Inventory inventory, ObjectApplier applier) {
         StatefulSet observers =
                 client.apps().statefulSets().withName(release.observers()).get();
         List<Deployment> services = release.settings().services().stream()
@@ -143,7 +145,7 @@ public final class ReleaseReconciler {
                 services.stream().map(ReleaseReconciler::rolloutOf).reduce(Progress.DONE, Progress::and);
 
         Progress converged = Progress.of(() -> DesiredState.read(
-                client, release, desired -> converge(desired, inventory, applier, servicesRolledOut)));
+                client, release, desired -> converge(desired, before, inventory, applier, servicesRolledOut)));
 
         // They are read again, because the previous step may have changed them.
         List<StatefulSet> sets = findStatefulSets(inventory);
@@ -157,8 +159,12 @@ public final class ReleaseReconciler {
                 : pods;
     }
 
-    private Progress converge(DesiredState desired, Inventory inventory, ObjectApplier applier, Progress services) {
-        List<StatefulSet> sets = findStatefulSets(inventory);
+    private Progress converge(
+            DesiredState desired,
+            List<StatefulSet> sets,
+            Inventory inventory,
+            ObjectApplier applier,
+            Progress services) {
         // With the generations in the key, a template that was changed by hand is restored before it replaces a pod.
         String key = desired.digest()
                 + sets.stream().map(set -> set.getMetadata().getGeneration()).toList();

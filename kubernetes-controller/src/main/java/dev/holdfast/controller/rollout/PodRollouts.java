@@ -107,11 +107,18 @@ public final class PodRollouts {
         return Progress.of(() -> {
             List<PodState> pods = observe(set);
             Progress requests = Progress.of(() -> quorum.complete(pods));
+            ImagePull images = new ImagePull(client, set);
+            if (pods.stream().noneMatch(PodState::outdated)) {
+                images.cancel();
+            }
             return switch (RolloutDecider.decide(pods, quorum::roles)) {
                 case RolloutDecider.Report(Progress progress) -> progress.and(requests);
                 case RolloutDecider.Delete(PodState pod) -> delete(pod);
                 case RolloutDecider.Replace(PodState pod) ->
-                    prerequisite.then(() -> quorum.request(pod)).then(() -> evict(pod));
+                    prerequisite
+                            .then(() -> images.await(pod))
+                            .then(() -> quorum.request(pod))
+                            .then(() -> evict(pod));
             };
         });
     }

@@ -92,7 +92,7 @@ record PodState(
                 .orElse(Phase.STARTING);
     }
 
-    private static Optional<String> failureOf(Pod pod) {
+    static Optional<String> failureOf(Pod pod) {
         return Stream.concat(
                         pod.getStatus().getInitContainerStatuses().stream(),
                         pod.getStatus().getContainerStatuses().stream())

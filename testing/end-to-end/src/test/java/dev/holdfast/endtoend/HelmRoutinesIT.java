@@ -1,5 +1,6 @@
 package dev.holdfast.endtoend;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endtoend.ChartValues.Mistake;
@@ -179,6 +180,12 @@ class HelmRoutinesIT {
         shell.run(upgrade + dev);
         String before = namespace.kubectl(objects);
 
+        String devPods = "get pods --no-headers -o custom-columns=:metadata.name,:metadata.uid | grep -e -dev";
+        String pod = namespace.kubectl(devPods);
+        assertThat(shell.attempt(upgrade + dev + ",postgresClusters.dev.image=localhost/missing:1").errors())
+                .contains("holdfast-pg-dev-0 is not replaced", "localhost/missing:1");
+        shell.run(upgrade + dev);
+        await().untilAsserted(() -> assertThat(namespace.kubectl(devPods)).isEqualTo(pod));
         assertThat(shell.attempt("helm rollback holdfast " + withoutDev + TestNamespace.WAIT)
                         .errors())
                 .contains("confirmRemovals");
