@@ -152,7 +152,8 @@ class HelmRoutinesIT {
 
         shell.run(
                 render + " | kubectl -n $HELM_NAMESPACE apply -f - -l 'app.kubernetes.io/component in (auth,tls-ca)'");
-        String retired = shell.run(render + " --set auth.existingSecret=other,tls.issuer=external");
+        String retired =
+                shell.run(render + " --set auth.existingSecret=other,tls.issuer=external,tls.issuerAuthorities=pem");
         assertThat(RenderedChart.find(retired, "Secret", "auth")).contains("admin-token");
         assertThat(RenderedChart.find(retired, "Secret", "tls-ca")).contains("1.key");
 
