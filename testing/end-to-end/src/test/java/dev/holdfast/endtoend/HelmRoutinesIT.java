@@ -1,7 +1,7 @@
 package dev.holdfast.endtoend;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.endtoend.ChartValues.Mistake;
 import java.time.Duration;
@@ -183,7 +183,8 @@ class HelmRoutinesIT {
 
         String devPods = "get pods --no-headers -o custom-columns=:metadata.name,:metadata.uid | grep -e -dev";
         String pod = namespace.kubectl(devPods);
-        assertThat(shell.attempt(upgrade + dev + ",postgresClusters.dev.image=localhost/missing:1").errors())
+        assertThat(shell.attempt(upgrade + dev + ",postgresClusters.dev.image=localhost/missing:1")
+                        .errors())
                 .contains("holdfast-pg-dev-0 is not replaced", "localhost/missing:1");
         shell.run(upgrade + dev);
         await().untilAsserted(() -> assertThat(namespace.kubectl(devPods)).isEqualTo(pod));
