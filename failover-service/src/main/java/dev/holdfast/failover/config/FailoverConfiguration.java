@@ -11,6 +11,7 @@ import dev.holdfast.failover.pooler.PoolerReconciler;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryReconciler;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.failover.primary.api.ShutdownDelay;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.spare.SpareReconciler;
 import dev.holdfast.model.id.ClusterId;
@@ -44,7 +45,13 @@ import org.springframework.web.client.RestClient;
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FailoverSettings.class)
-@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class, TrafficClientConfiguration.class})
+@Import({
+    FailoverCommands.class,
+    ShutdownDelay.class,
+    FailoverMetrics.class,
+    PoolerReconciler.class,
+    TrafficClientConfiguration.class
+})
 class FailoverConfiguration {
 
     @Bean

@@ -10,6 +10,7 @@ import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.failover.primary.api.ShutdownDelay;
 import dev.holdfast.failover.primary.api.SwitchoverRequest;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.StoreFixtures;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -175,6 +177,26 @@ class PrimaryReconcilerTest {
         agent(A).crash();
         await(() -> primary().record().phase() == FailoverPhase.STEADY && epoch() > 1);
         assertThat(primary().record().primaryState().primary()).isIn(B, C);
+    }
+
+    @Test
+    void shutdownWaitsForRunningSwitchoverAndRejectsAnother() throws Exception {
+        ControllerReplica first = startReplica();
+        awaitSteady();
+        first.close();
+        request(epoch -> new OperatorRequest.Switchover(epoch, "me", Optional.of(C), ""));
+
+        Future<Boolean> promotedAtShutdown = executor.submit(() -> {
+            new ShutdownDelay(store, commands).await(Duration.ofMinutes(1));
+            return agent(C).isPrimary();
+        });
+        startReplica();
+
+        assertThat(promotedAtShutdown.get()).isTrue();
+        awaitSteady();
+        assertThat(commands.submit(DB, new OperatorRequest.Switchover(epoch(), "me", Optional.of(A), "")))
+                .hasValueSatisfying(
+                        rejection -> assertThat(rejection.toString()).contains("shutting down"));
     }
 
     @Test

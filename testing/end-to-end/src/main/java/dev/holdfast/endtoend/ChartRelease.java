@@ -350,7 +350,8 @@ public final class ChartRelease {
                         .allMatch(field -> status.path(field).equals(set.at("/spec/replicas")));
     }
 
-    private String query(String sql) throws SQLException {
+    /** Returns the first value that the query yields through the read-write listener. */
+    public String query(String sql) throws SQLException {
         String url = "jdbc:postgresql://%s:%d/postgres?socketTimeout=10&loginTimeout=10"
                 .formatted(listener.getHostString(), listener.getPort());
         try (Connection connection = DriverManager.getConnection(url, "holdfast", password);

@@ -145,6 +145,26 @@ class HelmRoutinesIT {
 
     @Test
     @Order(7)
+    void finishesTheSwitchoverWhenTheOnlyFailoverServiceStopsWithThePrimary() throws Exception {
+        String node = " -l holdfast.dev/test-services";
+        String failover = namespace.kubectl("get pods -o name -l holdfast.dev/service=failover");
+        String primary = "pod/holdfast-pg-" + release.database().primaryNode();
+
+        step("both stop", () -> {
+            namespace.kubectl("cordon" + node);
+            try {
+                namespace.kubectl("delete --wait=false " + primary + " " + failover);
+                namespace.kubectl("wait --for delete --timeout 1m " + failover);
+                await().ignoreExceptions()
+                        .until(() -> release.query("SELECT pg_is_in_recovery()").equals("f"));
+            } finally {
+                namespace.kubectl("uncordon" + node);
+            }
+        });
+    }
+
+    @Test
+    @Order(8)
     void protectsGeneratedSecretsAndAnExternalStore() throws Exception {
         String render = "helm template" + TestNamespace.RELEASE
                 + release.accepted().options() + " --dry-run=server --take-ownership";
@@ -170,7 +190,7 @@ class HelmRoutinesIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void removesADatabaseOnlyInTheUpgradeThatConfirmsIt() throws Exception {
         String upgrade = "helm upgrade" + TestNamespace.RELEASE + TestNamespace.WAIT + " --force-conflicts"
                 + release.accepted().options();
@@ -205,7 +225,7 @@ class HelmRoutinesIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void losesNoRowAndUninstallsExceptForTheVolumes() throws Exception {
         assertThat(release.finish().lost()).isEmpty();
 

@@ -70,6 +70,7 @@ public final class FailoverCommands {
     private final ClusterStateStore store;
     private final ClusterAgentClient agents;
     private final FailoverDecider decider = new FailoverDecider();
+    private volatile boolean isShuttingDown;
 
     public FailoverCommands(ClusterStateStore store, ClusterAgentClient agents) {
         this.store = store;
@@ -117,6 +118,11 @@ public final class FailoverCommands {
                     ProblemCode.WRONG_KIND_OF_CLUSTER, "Cluster " + cluster + " is not a PostgreSQL cluster.");
         }
         return snapshot;
+    }
+
+    /** Makes this replica reject requests to start a switchover from now on. */
+    void rejectSwitchovers() {
+        isShuttingDown = true;
     }
 
     /** Queries the agents of the cluster. This can be slow, so call it outside of store transactions. */
@@ -223,6 +229,10 @@ public final class FailoverCommands {
         long epoch = template.epoch().orElse(stored.record().fencingToken().epoch());
         OperatorRequest request = template.factory().apply(epoch);
         request.promotionTarget().ifPresent(target -> requireMember(snapshot, target));
+        if (isShuttingDown && request instanceof OperatorRequest.Switchover) {
+            String detail = "this replica of failover-service is shutting down; repeat the request";
+            return new Outcome(stored, Optional.of(new Rejection(Rejection.Code.OPERATION_IN_PROGRESS, detail)));
+        }
         PrimaryDecisionInput input = PrimaryDecisionInput.of(change, snapshot, agentReports(snapshot, responses))
                 .withRequest(request);
         FailoverDecision decision = decider.decide(input.toSnapshot(stored));
