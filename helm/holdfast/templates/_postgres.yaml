@@ -34,7 +34,7 @@ holdfast:
 
 {{- define "holdfast.postgres.pod" -}}
 spec:
-  terminationGracePeriodSeconds: {{ add (eq .component "store-ha" | ternary 10 .values.switchoverTimeoutSeconds) 45 }}
+  terminationGracePeriodSeconds: {{ add (eq .component "store-ha" | ternary (include "holdfast.store.stopDelay" .) .values.switchoverTimeoutSeconds) 45 }}
   {{- with .values.serviceAccountName }}
   serviceAccountName: {{ quote . }}
   {{- else }}
@@ -51,7 +51,7 @@ container:
   {{- /* Ready means a writable primary or a streaming standby. That paces the replacement of pods, and evictions. */}}
   {{- include "holdfast.probes" (list .root "/readiness") | nindent 2 }}
   {{- if eq .component "store-ha" }}
-  {{- include "holdfast.store.lifecycle" . | nindent 2 }}
+  lifecycle: {preStop: {sleep: {seconds: {{ include "holdfast.store.stopDelay" . }}}}}
   {{- end }}
   env:
     {{- include "holdfast.placementEnv" . | nindent 4 }}

@@ -1,9 +1,5 @@
 {{- /* A drain evicts all pods at once, and the primaries of databases among them need the store for their switchovers. */}}
-{{- define "holdfast.store.lifecycle" -}}
-lifecycle:
-  preStop:
-    sleep: {seconds: 10}
-{{- end }}
+{{- define "holdfast.store.stopDelay" -}}10{{- end }}
 
 {{- define "holdfast.store.pod" -}}
 spec:
@@ -23,7 +19,7 @@ container:
     exec: {command: [pg_isready]}
     periodSeconds: 3
     timeoutSeconds: 5
-  {{- include "holdfast.store.lifecycle" . | nindent 2 }}
+  lifecycle: {preStop: {sleep: {seconds: {{ include "holdfast.store.stopDelay" . }}}}}
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: secrets, mountPath: /etc/holdfast/secrets, readOnly: true}

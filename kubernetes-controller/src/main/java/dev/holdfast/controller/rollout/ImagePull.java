@@ -51,7 +51,7 @@ record ImagePull(KubernetesClient client, StatefulSet set) {
 
     /** Deletes the temporary pod, for example after a rollback. */
     void cancel() {
-        if (set.getSpec().getReplicas() == 1) {
+        if (set.getSpec().getReplicas() == 1 && resource().get() != null) {
             resource().delete();
         }
     }
