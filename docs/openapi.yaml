@@ -39,6 +39,8 @@ tags:
   description: "Manage the spare nodes of N+1 clusters."
 - name: "Routing controls"
   description: "Turn traffic to a region on or off."
+- name: "Tokens"
+  description: "Create and revoke API tokens."
 - name: "Safety rules"
   description: "Restrict changes to routing controls."
 - name: "Evacuations"
@@ -9034,6 +9036,188 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "failover-service"
+  /api/v1/tokens:
+    get:
+      tags:
+      - "Tokens"
+      summary: "List tokens"
+      description: "Includes expired tokens, but not those in the configuration. Sorted by ID."
+      operationId: "listTokens"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageTokenView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "Tokens"
+      summary: "Create a token"
+      description: "Only this response contains the token's value, so it is never replayed for an `Idempotency-Key`. If it is lost, revoke the token and create it again."
+      operationId: "createToken"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TokenRequest"
+            example:
+              id: "shop-ci"
+              scopes:
+              - "ADMIN"
+              clusterLabels:
+                team: "shop"
+              allow:
+                ports:
+                - "6000-6099"
+              expiresIn: "30d"
+        required: true
+      responses:
+        "201":
+          description: "The new token"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TokenView"
+          headers:
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/tokens/{id}:
+    get:
+      tags:
+      - "Tokens"
+      summary: "Get a token"
+      operationId: "getToken"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9][a-z0-9-]{0,62}$"
+        description: "Token ID."
+        example: "shop-ci"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TokenView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "Tokens"
+      summary: "Revoke a token"
+      description: "Every gateway and service rejects it within 2 s."
+      operationId: "revokeToken"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9][a-z0-9-]{0,62}$"
+        description: "Token ID."
+        example: "shop-ci"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Revoked"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
 components:
   headers:
     ETag:
@@ -9516,6 +9700,38 @@ components:
             format: "int64"
           description: "IDs of the active silences that match a firing alert."
       description: "An alert as the API and webhooks present it."
+    Allowances:
+      type: "object"
+      properties:
+        networks:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+          description: "CIDR ranges, host names and patterns such as `*.shop.example.com`, to which Holdfast may connect for the team. Defaults to any address that is not Holdfast's own."
+        ports:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+          description: "Ports and ranges such as `6000-6099`, for listeners. Defaults to any from 1024 on that is not Holdfast's own."
+        directories:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+          description: "Directories in or below which backup repositories may be. Defaults to none."
+        clientBundles:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+          description: "SSL bundles whose certificates Holdfast may present for the team. Defaults to none."
+      description: "The shared resources that a team's administrator may name in declarations."
     AnalysisReport:
       type: "object"
       properties:
@@ -13121,6 +13337,9 @@ components:
           additionalProperties:
             type: "string"
           description: "Labels that a cluster must all have; at least one."
+        allow:
+          $ref: "#/components/schemas/Allowances"
+          description: "What the holder may name in the declarations of those clusters."
       description: "A scope that applies only to some clusters."
     GrpcCheck:
       type: "object"
@@ -15572,6 +15791,18 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/Silence"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
+    PageTokenView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/TokenView"
           description: "Items on this page."
         next:
           type: "string"
@@ -19767,6 +19998,100 @@ components:
             $ref: "#/components/schemas/Grant"
           description: "Scopes that apply only to clusters with certain labels."
       description: "The name and permissions of a token's holder."
+    TokenRequest:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          pattern: "^[a-z0-9][a-z0-9-]{0,62}$"
+          description: "Name of the token, which the journal records as the actor."
+        scopes:
+          type: "array"
+          items:
+            type: "string"
+            enum:
+            - "READ"
+            - "OPERATE"
+            - "ADMIN"
+            - "HEARTBEAT"
+            - "METRICS"
+            - "SERVICE"
+            - "GATEWAY"
+            - "AGENT"
+            - "GATEWAY_STATS"
+            - "NODE_CONTROL"
+            - "HOST_CONTROL"
+          minItems: 1
+          description: "Any of `READ`, `OPERATE`, `ADMIN` and `HEARTBEAT`."
+        clusterLabels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            maxLength: 63
+          maxProperties: 20
+          description: "Limits the scopes to the clusters that have all of these labels. Defaults to no limit."
+        allow:
+          $ref: "#/components/schemas/Allowances"
+          description: "What the token may name in declarations. Requires `clusterLabels`."
+        expiresIn:
+          type: "string"
+          example: "500ms"
+          description: "From one second to ten years. Defaults to 90 days."
+      required:
+      - "id"
+      - "scopes"
+      description: "A token to create."
+    TokenView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Name of the token."
+        scopes:
+          type: "array"
+          items:
+            type: "string"
+            enum:
+            - "READ"
+            - "OPERATE"
+            - "ADMIN"
+            - "HEARTBEAT"
+            - "METRICS"
+            - "SERVICE"
+            - "GATEWAY"
+            - "AGENT"
+            - "GATEWAY_STATS"
+            - "NODE_CONTROL"
+            - "HOST_CONTROL"
+          description: "What it permits."
+        clusterLabels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Labels that a cluster must all have; empty if the scopes apply to everything."
+        allow:
+          $ref: "#/components/schemas/Allowances"
+          description: "What it may name in declarations, if it has cluster labels."
+        createdAt:
+          type: "string"
+          format: "date-time"
+          description: "When it was created."
+        createdBy:
+          type: "string"
+          description: "Who created it."
+        expiresAt:
+          type: "string"
+          format: "date-time"
+          description: "When it stops being accepted."
+        expired:
+          type: "boolean"
+          description: "Whether that time has passed."
+        value:
+          type: "string"
+          description: "The bearer token. Only the response that creates it has this field."
+      description: "A stored token."
     UpgradeRequest:
       type: "object"
       properties:

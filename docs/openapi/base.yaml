@@ -31,6 +31,7 @@ tags:
   - {name: Restores, description: "Restore to a point in time, in place or as a new cluster."}
   - {name: Spares, description: Manage the spare nodes of N+1 clusters.}
   - {name: Routing controls, description: Turn traffic to a region on or off.}
+  - {name: Tokens, description: Create and revoke API tokens.}
   - {name: Safety rules, description: Restrict changes to routing controls.}
   - {name: Evacuations, description: "Move traffic and primaries out of a region, and fail back."}
   - {name: DR plans, description: "Declare, assess and execute disaster recovery plans."}

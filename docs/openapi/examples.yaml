@@ -155,6 +155,8 @@ operations:
     body:
       controls: [{id: local, state: "ON"}, {id: local/sample, state: "ON"}]
       reason: Maintenance completed
+  createToken:
+    body: {id: shop-ci, scopes: [ADMIN], clusterLabels: {team: shop}, allow: {ports: [6000-6099]}, expiresIn: 30d}
   putSafetyRule:
     body: {controls: [local/sample], masterSwitch: "ON"}
   setMasterSwitch:

@@ -21,6 +21,7 @@ path:
   restores: {description: "Operation ID, returned when the restore starts."}
   routing-controls: {description: Region ID., example: local}
   safety-rules: {description: Safety rule ID., example: change-window}
+  tokens: {description: Token ID., example: shop-ci}
   silences: {description: "Silence ID, returned when the silence is created."}
   snapshots: {description: Cluster ID., example: db}
   "{cluster}": {description: Snapshot name., example: before-upgrade}

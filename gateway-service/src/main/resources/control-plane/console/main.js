@@ -21,6 +21,7 @@ import { operationPage } from "./pages/operation.js";
 import { operationsPage } from "./pages/operations.js";
 import { overviewPage } from "./pages/overview.js";
 import { storePage } from "./pages/store.js";
+import { tokensPage } from "./pages/tokens.js";
 import { versionsPage } from "./pages/versions.js";
 import { clearQueries, dropUnusedQueries } from "./queries.js";
 import { onRender, requestRender } from "./rendering.js";
@@ -46,6 +47,7 @@ const SECTIONS = [
   { path: "operations", label: "Operations", page: operationsPage, detail: operationPage },
   { path: "store", label: "Store", page: storePage, isGlobal: true },
   { path: "versions", label: "Versions", page: versionsPage, isGlobal: true },
+  { path: "tokens", label: "Tokens", page: tokensPage, isGlobal: true },
   { path: "journal", label: "Journal", page: journalPage },
   ...["runbooks", "getting-started", "guides", "concepts", "reference"].map((path) => ({
     path,

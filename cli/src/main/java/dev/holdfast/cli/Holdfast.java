@@ -47,6 +47,7 @@ import dev.holdfast.cli.status.PostmortemCommand;
 import dev.holdfast.cli.status.StatusCommand;
 import dev.holdfast.cli.status.StoreCommand;
 import dev.holdfast.cli.status.VersionCommand;
+import dev.holdfast.cli.token.TokenCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +55,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -122,10 +124,8 @@ public final class Holdfast {
                 .filter(command -> words.contains(nameOf(command)))
                 .toList();
         (named.isEmpty() ? commands : named).forEach(root::addSubcommand);
-        CommandLine rollout = root.getSubcommands().get(RolloutCommand.NAME);
-        if (rollout != null) {
-            RolloutCommand.subcommands(holdfast.session).forEach(rollout::addSubcommand);
-        }
+        addBelow(root, RolloutCommand.NAME, () -> RolloutCommand.subcommands(holdfast.session));
+        addBelow(root, TokenCommand.NAME, () -> TokenCommand.subcommands(holdfast.session));
         root.addSubcommand(new CompletionCommand(root, terminal));
         return root.registerConverter(Duration.class, Converters::parseDuration)
                 .registerConverter(Instant.class, Converters::parseTime)
@@ -137,6 +137,13 @@ public final class Holdfast {
                 .setOut(terminal.out())
                 .setParameterExceptionHandler((error, _) -> reportUsage(terminal, error))
                 .setExecutionExceptionHandler((error, _, _) -> reportFailure(terminal, error));
+    }
+
+    private static void addBelow(CommandLine root, String name, Supplier<List<Object>> subcommands) {
+        CommandLine parent = root.getSubcommands().get(name);
+        if (parent != null) {
+            subcommands.get().forEach(parent::addSubcommand);
+        }
     }
 
     private static String nameOf(Object command) {
@@ -183,6 +190,7 @@ public final class Holdfast {
                 new ApproveCommand(session),
                 new DiscardCommand(session),
                 new CancelCommand(session),
+                new TokenCommand(),
                 new LoginCommand(session),
                 new LogoutCommand(session),
                 new VersionCommand(session));

@@ -10,11 +10,12 @@
 //   body(values)     the request body; defaults to the values of the fields
 //   preview(result)  describes the response to the dry run; its second argument is the request body
 //   next(result)     the route that shows the progress
+//   outcome(result)  what the dialog shows instead of closing
 //   failure(result)  the error that a successful response reports, if any
 //   destructive      whether data can be lost
 
 import { Problem, request } from "../api.js";
-import { hasScopeFor } from "../caller.js";
+import { hasScope, hasScopeFor } from "../caller.js";
 import { html, keyed, nothing, repeat } from "../libraries.js";
 import { reloadQueries } from "../queries.js";
 import { requestRender } from "../rendering.js";
@@ -27,6 +28,9 @@ const DRY_RUN_DELAY_MS = 300;
 let current = null;
 
 export function actionButton(action) {
+  if (action.path.startsWith("/tokens") && !hasScope("ADMIN")) {
+    return nothing;
+  }
   const scope = /^\/(restores|clusters\/[^/]+\/upgrades)/.test(action.path) ? "ADMIN" : "OPERATE";
   if (!hasScopeFor(scope, /^\/clusters\/([^/]+)/.exec(action.path)?.[1])) {
     return nothing;
@@ -102,7 +106,7 @@ async function runDryRun(state, dryRun) {
 }
 
 async function submit(state) {
-  const { method, headers, next, failure } = state.action;
+  const { method, headers, next, failure, outcome } = state.action;
   // A retry after an unknown outcome repeats the key and the body, so that the request takes effect only once.
   const values = JSON.stringify(state.values);
   if (state.attempt?.values !== values) {
@@ -118,6 +122,10 @@ async function submit(state) {
     const result = await request(method, requestTarget(state, false), state.attempt);
     if (failure?.(result)) {
       Object.assign(state, { attempt: null, error: failure(result) });
+    } else if (outcome) {
+      state.outcome = outcome(result);
+      requestRender();
+      requestAnimationFrame(() => document.querySelector("#action input")?.focus());
     } else if (state === current) {
       closeDialog();
       if (next) {
@@ -144,8 +152,18 @@ function newIdempotencyKey() {
 export function actionDialog() {
   return html`
     <dialog id="action" class="card shadow" aria-labelledby="action-title" @cancel=${closeDialog}>
-      ${current ? keyed(current, form(current)) : nothing}
+      ${current ? keyed(current, current.outcome ? outcomeOf(current) : form(current)) : nothing}
     </dialog>
+  `;
+}
+
+function outcomeOf({ action, outcome }) {
+  return html`
+    <div class="card-body">
+      <h2 id="action-title" class="fs-5">${action.label}</h2>
+      <div class="mb-3">${outcome}</div>
+      <div class="text-end"><button type="button" class="btn btn-primary" @click=${closeDialog}>Close</button></div>
+    </div>
   `;
 }
 

@@ -82,6 +82,8 @@ class CertificatesOnPostgresIT {
         assertThat(query(first, application(), "SELECT current_user")).isEqualTo("app");
         assertThat(query(first, login("holdfast_monitor", observer), "SELECT state FROM pg_stat_replication"))
                 .isEqualTo("streaming");
+        assertThat(query(first, login("holdfast_monitor", observer), "SHOW holdfast.cluster"))
+                .isEqualTo("orders");
         Map<String, String> superuser = new HashMap<>(REMOTE);
         superuser.putAll(Map.of("user", AgentUnderTest.USER, "password", AgentUnderTest.PASSWORD));
         assertThatThrownBy(() -> query(first, superuser, "SELECT 1")).hasMessageContaining("pg_hba.conf rejects");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agent.artifact.FileServer;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.api.host.InstanceReport.State;
@@ -87,7 +88,7 @@ class HostAgentIT {
         return RestClient.builder()
                 .baseUrl("http://127.0.0.1:" + context.getEnvironment().getRequiredProperty("local.server.port"))
                 .defaultHeader("Authorization", "Bearer " + token)
-                .defaultHeader(HostApi.HOST_HEADER, host)
+                .defaultHeader(AgentAddress.HOST_HEADER, host)
                 .configureMessageConverters(converters -> converters
                         .registerDefaults()
                         .withJsonConverter(new JacksonJsonHttpMessageConverter(

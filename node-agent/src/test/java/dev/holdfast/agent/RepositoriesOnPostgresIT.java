@@ -195,7 +195,7 @@ class RepositoriesOnPostgresIT {
     }
 
     @Test
-    void continuesExistingStanzaWithDeclaredOptions() throws Exception {
+    void continuesExistingStanzaWithDeclaredOptionsOnceItHasNoOwner() throws Exception {
         Map<String, Object> repository = repository("first");
         BackupLocation existing = new BackupLocation(
                 new ClusterId("main"),
@@ -207,6 +207,9 @@ class RepositoriesOnPostgresIT {
                 Map.of("stanza", "main", "archiveAsync", true, "compressType", "GZ", "compressLevel", 3)));
         try (BackupNode node = node("db-1").create(existing)) {
             node.succeed(existing, FULL);
+            assertThat(node.api().configureArchive(adopted).error().orElse("")).contains("belongs to another cluster");
+            assertThat(node.fail(adopted, node.stage(LATEST))).contains("belongs to another cluster");
+            Files.delete(directory.resolve("first/archive/main/holdfast-owner-main"));
             node.configure(adopted);
 
             String segment = writeSegments(node, 1, 3);
@@ -214,7 +217,8 @@ class RepositoriesOnPostgresIT {
 
             assertThat(files(directory.resolve("first")))
                     .anyMatch(file -> file.matches("archive/main/.*/" + segment + "-.*\\.gz"))
-                    .noneMatch(file -> file.contains("orders"));
+                    .filteredOn(file -> file.contains("orders"))
+                    .containsExactly("archive/main/holdfast-owner-orders");
             assertThat(files(node.agent.directory.resolve("pgdata.backup/spool")))
                     .as("acknowledgments of the asynchronous process")
                     .anyMatch(file -> file.endsWith(".ok"));

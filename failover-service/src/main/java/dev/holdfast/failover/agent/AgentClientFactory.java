@@ -1,7 +1,7 @@
 package dev.holdfast.failover.agent;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
-import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,15 +10,15 @@ import java.util.Optional;
 public interface AgentClientFactory {
 
     /** Returns a client whose calls have the default timeout and throw {@code RestClientException} on failure. */
-    AgentApi clientFor(Endpoint address);
+    AgentApi clientFor(AgentAddress address);
 
     /** Returns a client for calls that may take up to {@code timeout}. */
-    default AgentApi clientFor(Endpoint address, Duration timeout) {
+    default AgentApi clientFor(AgentAddress address, Duration timeout) {
         return clientFor(address);
     }
 
     /** Returns the agent's report stream, or empty if agents can only be polled. */
-    default Optional<ReportStream> streamFor(Endpoint address) {
+    default Optional<ReportStream> streamFor(AgentAddress address) {
         return Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.agent;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
@@ -9,7 +10,6 @@ import dev.holdfast.failover.driver.ClusterDriver.CompletionListener;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.CallFailures;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public final class AgentCommandDispatcher {
 
     /** Sends the command asynchronously and passes the report in the response to the poller. Ignores unknown nodes. */
     public void dispatch(NodeCommand command, NodeAddresses addresses, CompletionListener listener) {
-        Optional<Endpoint> address = addresses.agentOf(command.node());
+        Optional<AgentAddress> address = addresses.agentOf(command.node());
         Optional<CommandAction> action = AgentApiMapper.toAction(command, addresses::postgresOf);
         if (address.isEmpty() || action.isEmpty() || !inFlight.add(command)) {
             return;

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.agent;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.AgentStreamApi;
@@ -9,7 +10,6 @@ import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.platform.client.CallFailures;
 import java.time.Duration;
@@ -128,7 +128,7 @@ public final class AgentStatusPoller implements AutoCloseable {
      *
      * @param knownEpoch the cluster's epoch, which is sent to the agents; 0 if unknown
      */
-    public synchronized void track(Map<NodeId, Endpoint> agents, long knownEpoch) {
+    public synchronized void track(Map<NodeId, AgentAddress> agents, long knownEpoch) {
         epoch.set(knownEpoch);
         long now = nanoClock.getAsLong();
         idleUntil = now;
@@ -264,7 +264,7 @@ public final class AgentStatusPoller implements AutoCloseable {
     private final class NodePoller {
 
         private final NodeId node;
-        private final Endpoint address;
+        private final AgentAddress address;
         private final AgentApi agent;
         private final CountDownLatch closed = new CountDownLatch(1);
         private final long startedAt = nanoClock.getAsLong();
@@ -283,7 +283,7 @@ public final class AgentStatusPoller implements AutoCloseable {
         /** When the current poll ends at the latest. */
         private volatile long heldUntil = nanoClock.getAsLong();
 
-        private NodePoller(NodeId node, Endpoint address, boolean outdated) {
+        private NodePoller(NodeId node, AgentAddress address, boolean outdated) {
             this.outdated = outdated;
             this.node = node;
             this.address = address;
@@ -458,7 +458,7 @@ public final class AgentStatusPoller implements AutoCloseable {
                 ReceivedReport latest = latestReports.get(node);
                 prompt = latest != null && nanoClock.getAsLong() - latest.requestedAt() <= interval.toNanos();
                 if (!reachable) {
-                    log.info("Agent of node {} at {} is reachable again", node, address);
+                    log.info("Agent of node {} at {} is reachable again", node, address.endpoint());
                 }
                 reachable = true;
                 if (refresh) {
@@ -499,7 +499,7 @@ public final class AgentStatusPoller implements AutoCloseable {
         private void recordFailure(String error) {
             pending = pending.withFailure();
             if (reachable) {
-                log.warn("Failed to poll the agent of node {} at {}: {}", node, address, error);
+                log.warn("Failed to poll the agent of node {} at {}: {}", node, address.endpoint(), error);
             }
             reachable = false;
             if (pending.failures() < FAILURE_THRESHOLD) {

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.agent;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.ReloadRequest;
@@ -7,7 +8,6 @@ import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.CallFailures;
 import java.time.Duration;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ public final class ClusterAgentClient {
     }
 
     private StatusResponses queryStatus(
-            NodeAddresses addresses, Duration timeout, Function<Endpoint, AgentApi> clients) {
+            NodeAddresses addresses, Duration timeout, Function<AgentAddress, AgentApi> clients) {
         long requestedAt = nanoClock.getAsLong();
         Responses<AgentReport> results = callAll(addresses, timeout, clients, (node, agent) -> {
             AgentReport report = agent.state(Optional.empty(), Optional.empty(), Optional.empty());
@@ -98,7 +98,7 @@ public final class ClusterAgentClient {
     private <T> Responses<T> callAll(
             NodeAddresses addresses,
             Duration timeout,
-            Function<Endpoint, AgentApi> clients,
+            Function<AgentAddress, AgentApi> clients,
             BiFunction<NodeId, AgentApi, T> request) {
         Map<NodeId, T> responses = new ConcurrentHashMap<>();
         Map<NodeId, String> errors = new ConcurrentHashMap<>();

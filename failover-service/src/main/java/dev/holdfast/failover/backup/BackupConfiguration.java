@@ -3,7 +3,6 @@ package dev.holdfast.failover.backup;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.operation.OperationScheduler;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -42,9 +40,7 @@ class BackupConfiguration {
     @Bean
     JobClient jobClient(RestClient.Builder builder, Credentials credentials, SecretFiles secrets) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
-        Map<Endpoint, BackupAgentApi> agents = new ConcurrentHashMap<>();
-        return new JobClient(address -> agents.computeIfAbsent(
-                address, _ -> clients.agentClient(BackupAgentApi.class, address, RESPONSE_TIMEOUT, secrets)));
+        return new JobClient(clients.agentClients(BackupAgentApi.class, RESPONSE_TIMEOUT, secrets));
     }
 
     @Bean

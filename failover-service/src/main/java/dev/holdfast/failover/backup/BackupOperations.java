@@ -260,7 +260,7 @@ public final class BackupOperations {
                             || repositories(sourceLocation(
                                             view, restore.subject().cluster().orElseThrow(), source))
                                     .stream()
-                                    .anyMatch(read -> own.stream().anyMatch(read::isSameAs));
+                                    .anyMatch(read -> own.stream().anyMatch(read::mayBeSameAs));
                 });
     }
 

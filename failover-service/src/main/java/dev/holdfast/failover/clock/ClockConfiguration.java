@@ -2,7 +2,6 @@ package dev.holdfast.failover.clock;
 
 import dev.holdfast.api.agent.ClockApi;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.reconciler.Controller;
@@ -10,8 +9,6 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
@@ -31,14 +28,12 @@ class ClockConfiguration {
             RestClient.Builder builder,
             Credentials credentials) {
         HttpClients clients = new HttpClients(builder, TIMEOUT, credentials);
-        Map<Endpoint, ClockApi> agents = new ConcurrentHashMap<>();
         return runtime.newController(
                 new ControllerOptions("clocks", ControllerOptions.WORKER_PER_KEY, LEASE, RETRY_INTERVAL),
                 new ClockReconciler(
                         runtime.store(),
                         replica::state,
-                        address -> agents.computeIfAbsent(
-                                address, _ -> clients.agentClient(ClockApi.class, address, TIMEOUT)),
+                        clients.agentClients(ClockApi.class, TIMEOUT),
                         runtime.meters(),
                         System::nanoTime));
     }

@@ -1,10 +1,10 @@
 package dev.holdfast.failover.clock;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.ClockApi;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -47,7 +47,7 @@ public final class ClockReconciler implements Reconciler<ClusterId> {
 
     private final ClusterStateStore store;
     private final Supplier<ClusterState> cache;
-    private final Function<Endpoint, ClockApi> agents;
+    private final Function<AgentAddress, ClockApi> agents;
     private final MeterRegistry registry;
     private final LongSupplier nanoClock;
     private final Map<ClusterId, Instant> primaryMeasuredAt = new ConcurrentHashMap<>();
@@ -70,7 +70,7 @@ public final class ClockReconciler implements Reconciler<ClusterId> {
     public ClockReconciler(
             ClusterStateStore store,
             Supplier<ClusterState> cache,
-            Function<Endpoint, ClockApi> agents,
+            Function<AgentAddress, ClockApi> agents,
             MeterRegistry registry,
             LongSupplier nanoClock) {
         this.store = store;
@@ -125,7 +125,8 @@ public final class ClockReconciler implements Reconciler<ClusterId> {
     /** Returns empty if the agent is unreachable, which has an alert of its own, or is too old to have the endpoint. */
     private Optional<ClockSkew> measure(Node node, Reference reference) {
         try {
-            return node.failover().agent().map(agents).map(agent -> {
+            return node.failover().agent().map(_ -> {
+                ClockApi agent = agents.apply(new AgentAddress.OfNode(node));
                 Instant earliest = reference.earliestAt(nanoClock.getAsLong());
                 Duration elapsed = agent.readClock().elapsed();
                 return agent.compareClock(

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.config;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.version.ProcessView;
@@ -15,7 +16,6 @@ import dev.holdfast.failover.primary.api.ShutdownDelay;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.spare.SpareReconciler;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.access.ClusterOwnership;
@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -45,13 +46,7 @@ import org.springframework.web.client.RestClient;
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FailoverSettings.class)
-@Import({
-    FailoverCommands.class,
-    ShutdownDelay.class,
-    FailoverMetrics.class,
-    PoolerReconciler.class,
-    TrafficClientConfiguration.class
-})
+@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class, TrafficClientConfiguration.class})
 class FailoverConfiguration {
 
     @Bean
@@ -66,26 +61,25 @@ class FailoverConfiguration {
 
     @Bean
     AgentClientFactory agentCalls(HttpClients clients, FailoverSettings settings) {
-        record Key(Endpoint address, Duration timeout) {}
-        Map<Key, AgentApi> agents = new ConcurrentHashMap<>();
-        Map<Endpoint, ReportStream> streams = new ConcurrentHashMap<>();
+        Map<Duration, Function<AgentAddress, AgentApi>> byTimeout = new ConcurrentHashMap<>();
+        Function<AgentAddress, AgentStreamApi> streams =
+                clients.agentClients(AgentStreamApi.class, AgentStreamApi.MAX_DURATION.multipliedBy(2));
         return new AgentClientFactory() {
             @Override
-            public AgentApi clientFor(Endpoint address) {
+            public AgentApi clientFor(AgentAddress address) {
                 return clientFor(address, settings.responseTimeout());
             }
 
             @Override
-            public AgentApi clientFor(Endpoint address, Duration timeout) {
-                return agents.computeIfAbsent(
-                        new Key(address, timeout), _ -> clients.agentClient(AgentApi.class, address, timeout));
+            public AgentApi clientFor(AgentAddress address, Duration timeout) {
+                return byTimeout
+                        .computeIfAbsent(timeout, _ -> clients.agentClients(AgentApi.class, timeout))
+                        .apply(address);
             }
 
             @Override
-            public Optional<ReportStream> streamFor(Endpoint address) {
-                Duration timeout = AgentStreamApi.MAX_DURATION.multipliedBy(2);
-                return Optional.of(streams.computeIfAbsent(
-                        address, _ -> ReportStream.of(clients.agentClient(AgentStreamApi.class, address, timeout))));
+            public Optional<ReportStream> streamFor(AgentAddress address) {
+                return Optional.of(ReportStream.of(streams.apply(address)));
             }
         };
     }
@@ -109,6 +103,11 @@ class FailoverConfiguration {
                 store,
                 ClusterState.EMPTY,
                 Thread.ofPlatform().name("cluster-state").daemon().factory());
+    }
+
+    @Bean
+    ShutdownDelay shutdownDelay(ClusterStateStore store, FailoverCommands commands) {
+        return new ShutdownDelay(store, commands, System::nanoTime);
     }
 
     @Bean

@@ -1,12 +1,12 @@
 package dev.holdfast.failover.consistency;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult.Outcome;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.Lsn;
@@ -53,7 +53,7 @@ public final class ConsistencyChecker implements AutoCloseable {
     private record Results(long epoch, List<ConsistencyCheckResult> checks) {}
 
     /** A node and the endpoint of its agent. */
-    public record CheckTarget(NodeId node, Endpoint agent) {}
+    public record CheckTarget(NodeId node, AgentAddress agent) {}
 
     /** Creates a checker that calls {@code onComplete}, which must not block, when all checks have finished. */
     public ConsistencyChecker(

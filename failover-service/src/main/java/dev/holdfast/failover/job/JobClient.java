@@ -1,5 +1,6 @@
 package dev.holdfast.failover.job;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
@@ -9,7 +10,6 @@ import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.client.CallFailures;
@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,11 +40,6 @@ public final class JobClient {
 
     private static final Logger log = LoggerFactory.getLogger(JobClient.class);
 
-    /** Creates API clients for agents. */
-    public interface Factory {
-        BackupAgentApi clientFor(Endpoint address);
-    }
-
     /**
      * A job that is running.
      *
@@ -53,9 +49,9 @@ public final class JobClient {
      */
     public record JobProgress(NodeId node, String phase, Optional<Integer> percent) {}
 
-    private final Factory agents;
+    private final Function<AgentAddress, BackupAgentApi> agents;
 
-    public JobClient(Factory agents) {
+    public JobClient(Function<AgentAddress, BackupAgentApi> agents) {
         this.agents = agents;
     }
 
@@ -66,7 +62,7 @@ public final class JobClient {
     }
 
     public BackupAgentApi agentOf(Node node) {
-        return agents.clientFor(node.failover().agent().orElseThrow());
+        return agents.apply(new AgentAddress.OfNode(node));
     }
 
     /** Describes a call that got no response. */

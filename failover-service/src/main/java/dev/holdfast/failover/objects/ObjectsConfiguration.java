@@ -2,7 +2,6 @@ package dev.holdfast.failover.objects;
 
 import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.reconciler.Controller;
@@ -11,9 +10,7 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
@@ -38,15 +35,12 @@ class ObjectsConfiguration {
             Credentials credentials,
             SecretFiles secrets) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
-        Map<Endpoint, ObjectsApi> agents = new ConcurrentHashMap<>();
         Controller<ClusterId> controller = runtime.newController(
                 new ControllerOptions("objects", ControllerOptions.WORKER_PER_KEY, LEASE, RETRY_INTERVAL),
                 new ObjectsReconciler(
                         runtime.store(),
                         replica::state,
-                        address -> agents.computeIfAbsent(
-                                address,
-                                _ -> clients.agentClient(ObjectsApi.class, address, RESPONSE_TIMEOUT, secrets)),
+                        clients.agentClients(ObjectsApi.class, RESPONSE_TIMEOUT, secrets),
                         secrets));
         replica.onClusterChange(id -> {
             if (Optional.ofNullable(replica.state().clusters().get(id))

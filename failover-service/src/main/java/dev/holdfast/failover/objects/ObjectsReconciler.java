@@ -1,6 +1,7 @@
 package dev.holdfast.failover.objects;
 
 import dev.holdfast.api.Condition;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.agent.ObjectsRequest;
 import dev.holdfast.api.agent.ObjectsResponse;
@@ -8,7 +9,6 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.objects.RoleSpec;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
@@ -58,14 +58,14 @@ public final class ObjectsReconciler implements Reconciler<ClusterId> {
 
     private final ClusterStateStore store;
     private final Supplier<ClusterState> cache;
-    private final Function<Endpoint, ObjectsApi> agents;
+    private final Function<AgentAddress, ObjectsApi> agents;
     private final SecretFiles secrets;
 
     /** Creates a reconciler whose clients for {@code agents} must send the values of secrets. */
     public ObjectsReconciler(
             ClusterStateStore store,
             Supplier<ClusterState> cache,
-            Function<Endpoint, ObjectsApi> agents,
+            Function<AgentAddress, ObjectsApi> agents,
             SecretFiles secrets) {
         this.store = store;
         this.cache = cache;
@@ -167,8 +167,7 @@ public final class ObjectsReconciler implements Reconciler<ClusterId> {
                     spec.initdb());
             try {
                 responses.put(
-                        node.id(),
-                        agents.apply(node.failover().agent().orElseThrow()).apply(request));
+                        node.id(), agents.apply(new AgentAddress.OfNode(node)).apply(request));
             } catch (RestClientException e) {
                 responses.put(
                         node.id(), ObjectsResponse.notYet("the call to its agent failed: " + CallFailures.describe(e)));

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.consistency.ConsistencyChecker.CheckTarget;
@@ -158,8 +159,8 @@ final class ConsistencyReconciler implements AutoCloseable {
     private static Optional<CheckTarget> checkTarget(PrimaryDecisionInput input, NodeId id) {
         return input.cluster().nodes().stream()
                 .filter(node -> node.id().equals(id))
-                .flatMap(node -> node.failover().agent().stream())
-                .map(agent -> new CheckTarget(id, agent))
+                .filter(node -> node.failover().agent().isPresent())
+                .map(node -> new CheckTarget(id, new AgentAddress.OfNode(node)))
                 .findFirst();
     }
 

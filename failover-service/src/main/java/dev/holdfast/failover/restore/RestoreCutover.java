@@ -1,5 +1,6 @@
 package dev.holdfast.failover.restore;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -311,7 +312,7 @@ final class RestoreCutover {
     /** Names the node in the error. It has no cause, because a step shows only the root cause. */
     private <T> T call(Node node, Function<AgentApi, T> request) {
         try {
-            return request.apply(agents.clientFor(node.failover().agent().orElseThrow()));
+            return request.apply(agents.clientFor(new AgentAddress.OfNode(node)));
         } catch (RestClientException e) {
             throw new RestClientException(
                     node.id() + " must respond or be removed from the cluster (" + CallFailures.describe(e) + ")");

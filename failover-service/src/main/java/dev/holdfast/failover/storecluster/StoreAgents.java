@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
 public final class StoreAgents implements AutoCloseable {
 
     /** The value of {@code holdfast.agent.cluster} on the store's nodes. */
-    public static final ClusterId CLUSTER = new ClusterId("holdfast-store");
+    public static final ClusterId CLUSTER = ClusterId.STORE;
 
     /** Older reports are ignored, so that a replica does not undo what another has decided on newer ones. */
     private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(10);

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.upgrade;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.upgrade.InventoryRequest;
@@ -15,7 +16,6 @@ import dev.holdfast.failover.upgrade.decision.TaskOutcome;
 import dev.holdfast.failover.upgrade.decision.Upgrade;
 import dev.holdfast.failover.upgrade.decision.UpgradeSnapshot;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.objects.RoleSpec;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
@@ -41,15 +41,15 @@ final class UpgradeAgents {
     record Call(Node node, UpgradeTaskRequest request) {}
 
     private final ClusterStateStore store;
-    private final Function<Endpoint, UpgradeAgentApi> inspectors;
-    private final Function<Endpoint, UpgradeAgentApi> agents;
+    private final Function<AgentAddress, UpgradeAgentApi> inspectors;
+    private final Function<AgentAddress, UpgradeAgentApi> agents;
     private final SecretFiles secrets;
 
     /** @param inspectors creates clients with a longer timeout than {@code agents} */
     UpgradeAgents(
             ClusterStateStore store,
-            Function<Endpoint, UpgradeAgentApi> inspectors,
-            Function<Endpoint, UpgradeAgentApi> agents,
+            Function<AgentAddress, UpgradeAgentApi> inspectors,
+            Function<AgentAddress, UpgradeAgentApi> agents,
             SecretFiles secrets) {
         this.store = store;
         this.inspectors = inspectors;
@@ -105,7 +105,7 @@ final class UpgradeAgents {
         try {
             spec.roles().forEach((name, role) -> roles.put(name, secrets.resolve(role)));
             ServerInventory server = inspectors
-                    .apply(primary.failover().agent().orElseThrow())
+                    .apply(new AgentAddress.OfNode(primary))
                     .inspect(new InventoryRequest(id, primary.id(), probedExtensions));
             return new Preflight.Side(id, spec.withRoles(roles), cluster.nodes().size(), server);
         } catch (SecretFileException e) {
@@ -154,8 +154,8 @@ final class UpgradeAgents {
         }
         Node node = call.get().node();
         try {
-            return TaskOutcome.of(agents.apply(node.failover().agent().orElseThrow())
-                    .run(call.get().request()));
+            return TaskOutcome.of(
+                    agents.apply(new AgentAddress.OfNode(node)).run(call.get().request()));
         } catch (RestClientException e) {
             return new TaskOutcome(TaskOutcome.State.UNREACHABLE, JobClient.describeFailure(node, e) + ".");
         }

@@ -2,7 +2,6 @@ package dev.holdfast.failover.upgrade;
 
 import dev.holdfast.api.upgrade.UpgradeAgentApi;
 import dev.holdfast.failover.upgrade.decision.Upgrade;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
@@ -14,7 +13,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -36,12 +34,10 @@ class UpgradeConfiguration {
     UpgradeAgents upgradeAgents(
             ClusterStateStore store, RestClient.Builder builder, Credentials credentials, SecretFiles secrets) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
-        Map<Endpoint, UpgradeAgentApi> agents = new ConcurrentHashMap<>();
         return new UpgradeAgents(
                 store,
-                address -> clients.agentClient(UpgradeAgentApi.class, address, INVENTORY_TIMEOUT),
-                address -> agents.computeIfAbsent(
-                        address, _ -> clients.agentClient(UpgradeAgentApi.class, address, TASK_TIMEOUT, secrets)),
+                clients.agentClients(UpgradeAgentApi.class, INVENTORY_TIMEOUT),
+                clients.agentClients(UpgradeAgentApi.class, TASK_TIMEOUT, secrets),
                 secrets);
     }
 

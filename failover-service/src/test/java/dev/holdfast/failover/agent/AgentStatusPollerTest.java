@@ -2,6 +2,7 @@ package dev.holdfast.failover.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -40,6 +41,8 @@ class AgentStatusPollerTest {
     private static final ClusterId CLUSTER = new ClusterId("orders");
 
     static final NodeId NODE = new NodeId("orders-1");
+    static final Map<NodeId, AgentAddress> AGENTS =
+            Map.of(NODE, new AgentAddress.OfNode(new ClusterId("orders"), NODE, new Endpoint("127.0.0.1", 9401)));
 
     private final AtomicLong clock = new AtomicLong(Duration.ofSeconds(100).toNanos());
     private final AtomicInteger changeCount = new AtomicInteger();
@@ -72,7 +75,7 @@ class AgentStatusPollerTest {
 
     @BeforeEach
     void trackNode() {
-        poller.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+        poller.track(AGENTS, 1);
     }
 
     @AfterEach
@@ -177,7 +180,7 @@ class AgentStatusPollerTest {
         Duration interval = Duration.ofMillis(20);
         try (AgentStatusPoller poller =
                 new AgentStatusPoller(CLUSTER, address -> hanging, interval, clock::get, () -> {})) {
-            poller.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+            poller.track(AGENTS, 1);
             assertThat(hanging.laterPolls.await(10, TimeUnit.SECONDS)).isTrue();
             assertThat(isOverdue(poller)).isFalse();
 
@@ -195,7 +198,7 @@ class AgentStatusPollerTest {
         RespondOnceAgent unreachable = new RespondOnceAgent(3, () -> {});
         try (AgentStatusPoller poller =
                 new AgentStatusPoller(CLUSTER, address -> unreachable, Duration.ZERO, clock::get, () -> {})) {
-            poller.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+            poller.track(AGENTS, 1);
             assertThat(unreachable.laterPolls.await(10, TimeUnit.SECONDS)).isTrue();
 
             assertThat(isOverdue(poller)).isTrue();
@@ -218,10 +221,9 @@ class AgentStatusPollerTest {
                 return report("one", 1, Duration.ofSeconds(1), PostgresState.RUNNING);
             }
         };
-        Map<NodeId, Endpoint> agents = Map.of(NODE, new Endpoint("127.0.0.1", 9401));
         try (AgentStatusPoller poller =
                 new AgentStatusPoller(CLUSTER, address -> agent, Duration.ofMillis(20), clock::get, changes::release)) {
-            poller.track(agents, 1);
+            poller.track(AGENTS, 1);
             assertThat(changes.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
 
             poller.idleFor(Duration.ofSeconds(5));
@@ -229,7 +231,7 @@ class AgentStatusPollerTest {
             clock.addAndGet(Duration.ofSeconds(3).toNanos());
             assertThat(poller.hasPolledAllNodes()).isFalse();
 
-            poller.track(agents, 1);
+            poller.track(AGENTS, 1);
             assertThat(changes.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
             assertThat(poller.hasPolledAllNodes()).isTrue();
             assertThat(isOverdue(poller)).isFalse();
@@ -250,7 +252,7 @@ class AgentStatusPollerTest {
         };
         try (AgentStatusPoller slow =
                 new AgentStatusPoller(CLUSTER, _ -> agent, Duration.ofHours(1), clock::get, () -> {})) {
-            slow.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+            slow.track(AGENTS, 1);
 
             clock.addAndGet(Duration.ofSeconds(2).toNanos());
             assertThat(slow.hasPolledAllNodes()).isTrue();
@@ -281,7 +283,7 @@ class AgentStatusPollerTest {
         };
         try (AgentStatusPoller poller =
                 new AgentStatusPoller(CLUSTER, address -> agent, Duration.ofMillis(20), clock::get, () -> {})) {
-            poller.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+            poller.track(AGENTS, 1);
             poller.idleFor(Duration.ofHours(1));
 
             assertThat(pollAfterIdlePoll.await(10, TimeUnit.SECONDS)).isTrue();

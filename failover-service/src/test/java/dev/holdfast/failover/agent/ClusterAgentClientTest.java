@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
@@ -24,9 +25,12 @@ class ClusterAgentClientTest {
     @Test
     void timesOutHangingAgentAndReturnsOtherResponses() {
         CountDownLatch ended = new CountDownLatch(1);
-        ClusterAgentClient client = new ClusterAgentClient(address -> agent(address.port(), ended), System::nanoTime);
-        NodeAddresses addresses = new NodeAddresses(
-                Map.of(HEALTHY, endpoint(1), HANGING, endpoint(2), UNREACHABLE, endpoint(3)), Map.of());
+        ClusterAgentClient client =
+                new ClusterAgentClient(address -> agent(address.endpoint().port(), ended), System::nanoTime);
+        NodeAddresses addresses = NodeAddresses.of(
+                new ClusterId("db"),
+                Map.of(HEALTHY, endpoint(1), HANGING, endpoint(2), UNREACHABLE, endpoint(3)),
+                Map.of());
         try {
             ClusterAgentClient.StatusResponses responses = client.queryStatus(addresses, Duration.ofMillis(1500));
 

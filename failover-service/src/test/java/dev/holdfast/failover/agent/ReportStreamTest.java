@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.AgentStreamApi;
@@ -24,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -73,7 +73,7 @@ class ReportStreamTest {
 
     @BeforeEach
     void openStream() throws InterruptedException {
-        poller.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+        poller.track(AgentStatusPollerTest.AGENTS, 1);
         await().until(() -> streams.get() == 1);
         deliver(ReportUpdate.of(report(PostgresState.RUNNING)));
     }
@@ -184,7 +184,7 @@ class ReportStreamTest {
             }
         };
         try (AgentStatusPoller other = newPoller(slowAtFirst, (_, _, _) -> opened.release())) {
-            other.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+            other.track(AgentStatusPollerTest.AGENTS, 1);
 
             assertThat(opened.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         }
@@ -195,10 +195,9 @@ class ReportStreamTest {
     void interruptCancelsReadOfRealConnection() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             AgentStreamApi api = new HttpClients(RestClient.builder(), Duration.ofSeconds(30), Credentials.NONE)
-                    .agentClient(
-                            AgentStreamApi.class,
-                            new Endpoint("127.0.0.1", server.getLocalPort()),
-                            Duration.ofHours(1));
+                    .agentClients(AgentStreamApi.class, Duration.ofHours(1))
+                    .apply(new AgentAddress.OfNode(
+                            new ClusterId("orders"), NODE, new Endpoint("127.0.0.1", server.getLocalPort())));
             ReportStream stream = ReportStream.of(api);
             Semaphore received = new Semaphore(0);
             FutureTask<Boolean> reading =
@@ -236,12 +235,12 @@ class ReportStreamTest {
     private AgentStatusPoller newPoller(AgentApi api, ReportStream stream) {
         AgentClientFactory clients = new AgentClientFactory() {
             @Override
-            public AgentApi clientFor(Endpoint address) {
+            public AgentApi clientFor(AgentAddress address) {
                 return api;
             }
 
             @Override
-            public Optional<ReportStream> streamFor(Endpoint address) {
+            public Optional<ReportStream> streamFor(AgentAddress address) {
                 return Optional.of(stream);
             }
         };

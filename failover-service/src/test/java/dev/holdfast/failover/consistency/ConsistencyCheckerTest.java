@@ -2,6 +2,7 @@ package dev.holdfast.failover.consistency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -29,8 +30,8 @@ import org.springframework.web.client.ResourceAccessException;
 
 class ConsistencyCheckerTest {
 
-    private static final CheckTarget PRIMARY = new CheckTarget(new NodeId("db-2"), new Endpoint("primary", 8008));
-    private static final CheckTarget STANDBY = new CheckTarget(new NodeId("db-3"), new Endpoint("standby", 8008));
+    private static final CheckTarget PRIMARY = target("db-2", "primary");
+    private static final CheckTarget STANDBY = target("db-3", "standby");
     private static final FailoverPolicy.Verification DECLARED = new FailoverPolicy.Verification(
             List.of(new ConsistencyCheck("total", "shop", "SELECT sum(total) FROM orders")), Duration.ofSeconds(1));
 
@@ -148,5 +149,10 @@ class ConsistencyCheckerTest {
         assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(result.detail())
                 .hasValueSatisfying(detail -> assertThat(detail).startsWith("on db-3: "));
+    }
+
+    private static CheckTarget target(String id, String host) {
+        NodeId node = new NodeId(id);
+        return new CheckTarget(node, new AgentAddress.OfNode(new ClusterId("db"), node, new Endpoint(host, 8008)));
     }
 }

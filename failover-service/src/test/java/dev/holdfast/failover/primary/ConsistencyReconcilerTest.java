@@ -2,6 +2,7 @@ package dev.holdfast.failover.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
@@ -14,7 +15,6 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.replication.FailoverPhase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -154,12 +154,12 @@ class ConsistencyReconcilerTest {
     private final class HangingClientFactory implements AgentClientFactory {
 
         @Override
-        public AgentApi clientFor(Endpoint address) {
+        public AgentApi clientFor(AgentAddress address) {
             return clusters.agentClients.clientFor(address);
         }
 
         @Override
-        public AgentApi clientFor(Endpoint address, Duration timeout) {
+        public AgentApi clientFor(AgentAddress address, Duration timeout) {
             try {
                 testFinished.await();
             } catch (InterruptedException e) {

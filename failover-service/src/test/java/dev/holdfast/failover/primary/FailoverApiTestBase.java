@@ -86,7 +86,8 @@ abstract class FailoverApiTestBase {
     private @Nullable JobClient jobClient;
 
     static JobClient jobClient() {
-        return new JobClient(address -> CLUSTERS.agent(new NodeId(address.host())).backups);
+        return new JobClient(
+                address -> CLUSTERS.agent(new NodeId(address.endpoint().host())).backups);
     }
 
     @MockitoBean(name = "primaryReconciler")

@@ -90,7 +90,8 @@ final class FakeClusters {
     final HookClientFactory web = new HookClientFactory(
             new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient,
             SecretFiles.NONE);
-    final AgentClientFactory agentClients = address -> agent(new NodeId(address.host()));
+    final AgentClientFactory agentClients =
+            address -> agent(new NodeId(address.endpoint().host()));
 
     /** Returns the store's time: the system time plus the offset. */
     Instant now() {

@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
@@ -19,7 +20,6 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
@@ -187,7 +187,7 @@ class PrimaryReconcilerTest {
         request(epoch -> new OperatorRequest.Switchover(epoch, "me", Optional.of(C), ""));
 
         Future<Boolean> promotedAtShutdown = executor.submit(() -> {
-            new ShutdownDelay(store, commands).await(Duration.ofMinutes(1));
+            new ShutdownDelay(store, commands, System::nanoTime).await(Duration.ofMinutes(1));
             return agent(C).isPrimary();
         });
         startReplica();
@@ -453,13 +453,13 @@ class PrimaryReconcilerTest {
         AtomicInteger idlePolls = new AtomicInteger();
         AgentClientFactory agents = new AgentClientFactory() {
             @Override
-            public AgentApi clientFor(Endpoint address) {
+            public AgentApi clientFor(AgentAddress address) {
                 return fakes.agentClients.clientFor(address);
             }
 
             @Override
-            public AgentApi clientFor(Endpoint address, Duration timeout) {
-                idlePolls.addAndGet(address.host().equals(A.value()) ? 1 : 0);
+            public AgentApi clientFor(AgentAddress address, Duration timeout) {
+                idlePolls.addAndGet(address.endpoint().host().equals(A.value()) ? 1 : 0);
                 return clientFor(address);
             }
         };

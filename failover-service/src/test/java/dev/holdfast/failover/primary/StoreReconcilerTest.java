@@ -257,7 +257,7 @@ class StoreReconcilerTest {
                 Stream.of(A, B, C)
                         .map(node -> new Member(node, new RegionId("eu"), new ZoneId("a"), 1, false))
                         .toList(),
-                new NodeAddresses(addresses, addresses),
+                NodeAddresses.of(StoreAgents.CLUSTER, addresses, addresses),
                 new FailoverClients(clusters.agentClients, clusters.web, Runnable::run),
                 Duration.ofMillis(5),
                 clusters::now,

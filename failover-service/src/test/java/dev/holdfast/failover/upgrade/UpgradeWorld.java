@@ -2,6 +2,7 @@ package dev.holdfast.failover.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.upgrade.UpgradeAgentApi;
 import dev.holdfast.failover.availability.decision.Writability;
@@ -151,7 +152,8 @@ final class UpgradeWorld {
     }
 
     private UpgradeHandler newReplica() {
-        Function<Endpoint, UpgradeAgentApi> agents = address -> address.host().startsWith("db18") ? target : source;
+        Function<AgentAddress, UpgradeAgentApi> agents =
+                address -> address.endpoint().host().startsWith("db18") ? target : source;
         return new UpgradeHandler(
                 new UpgradeClients(
                         store,

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.FeedNode;
 import dev.holdfast.api.feed.PostgresPrimary;
@@ -147,7 +148,8 @@ final class ClusterListeners {
         for (FeedNode node : ReadOnlyRoute.standbysToProbe(cluster, tracked)) {
             node.agent().ifPresent(agent -> {
                 LagQuery query = new LagQuery(node.id(), agent, maximumLag);
-                probe.probe(agent, maximumLag, callbacks.apply(query));
+                probe.probe(
+                        new AgentAddress.OfNode(cluster.id(), node.id(), agent), maximumLag, callbacks.apply(query));
             });
         }
     }

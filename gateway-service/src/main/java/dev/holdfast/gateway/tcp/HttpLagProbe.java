@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.platform.client.Credentials;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -28,18 +28,19 @@ final class HttpLagProbe implements LagProbe {
     }
 
     @Override
-    public void probe(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag) {
-        var _ = getStatus(http, credentials.urlOf(agent) + "/replica?lag=" + maximumLag)
+    public void probe(AgentAddress agent, long maximumLag, Consumer<Boolean> withinLag) {
+        var _ = getStatus(http, credentials, agent, "/replica?lag=" + maximumLag)
                 .subscribe(status -> withinLag.accept(status == OK), e -> {
-                    log.debug("Replication lag probe of the agent at {} failed", agent, e);
+                    log.debug("Replication lag probe of the agent at {} failed", agent.endpoint(), e);
                     withinLag.accept(false);
                 });
     }
 
     /** Emits the status of the response. Reads the body, because Reactor Netty otherwise closes the connection. */
-    static Mono<Integer> getStatus(HttpClient http, String url) {
-        return http.get()
-                .uri(url)
+    static Mono<Integer> getStatus(HttpClient http, Credentials credentials, AgentAddress agent, String path) {
+        return http.headers(headers -> headers.set(agent.header(), agent.identity()))
+                .get()
+                .uri(credentials.urlOf(agent.endpoint()) + path)
                 .response((response, body) ->
                         body.then(Mono.just(response.status().code())))
                 .single()

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.platform.client.Credentials;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -29,19 +29,19 @@ final class HttpPrimaryProbe implements PrimaryProbe {
     }
 
     @Override
-    public void probe(Endpoint agent, Consumer<Result> callback) {
+    public void probe(AgentAddress agent, Consumer<Result> callback) {
         queryAgent(agent, "/primary", callback);
     }
 
     @Override
-    public void awaitReady(Endpoint agent, Consumer<Result> callback) {
+    public void awaitReady(AgentAddress agent, Consumer<Result> callback) {
         queryAgent(agent, "/primary?wait=" + WAIT.toMillis() + "ms", callback);
     }
 
-    private void queryAgent(Endpoint agent, String path, Consumer<Result> callback) {
-        var _ = HttpLagProbe.getStatus(http, credentials.urlOf(agent) + path)
+    private void queryAgent(AgentAddress agent, String path, Consumer<Result> callback) {
+        var _ = HttpLagProbe.getStatus(http, credentials, agent, path)
                 .subscribe(status -> callback.accept(toResult(status)), e -> {
-                    log.debug("Primary readiness probe of the agent at {} failed", agent, e);
+                    log.debug("Primary readiness probe of the agent at {} failed", agent.endpoint(), e);
                     callback.accept(Result.UNKNOWN);
                 });
     }

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.api.agent.AgentAddress;
 import java.util.function.Consumer;
 
 /** Queries an agent for the replication lag of its standby. */
@@ -13,5 +13,5 @@ interface LagProbe {
      * @param withinLag called within the probe timeout with whether the node is a standby within the lag limit; false
      *     if the agent does not respond
      */
-    void probe(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag);
+    void probe(AgentAddress agent, long maximumLag, Consumer<Boolean> withinLag);
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.api.agent.AgentAddress;
 import java.util.function.Consumer;
 
 /** Queries an agent for whether its primary accepts clients. */
@@ -18,8 +18,8 @@ interface PrimaryProbe {
      *
      * @param callback called exactly once, within the probe timeout
      */
-    void probe(Endpoint agent, Consumer<Result> callback);
+    void probe(AgentAddress agent, Consumer<Result> callback);
 
     /** Sends one long-polling probe. A result other than {@code READY} may be delayed almost until the timeout. */
-    void awaitReady(Endpoint agent, Consumer<Result> callback);
+    void awaitReady(AgentAddress agent, Consumer<Result> callback);
 }

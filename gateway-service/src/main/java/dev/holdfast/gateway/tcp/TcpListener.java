@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.gateway.tcp.route.TcpTarget;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Listeners;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -112,7 +112,7 @@ final class TcpListener {
     }
 
     private void applyRoute(TcpRoute next) {
-        Optional<Endpoint> agent = route.agent();
+        Optional<AgentAddress> agent = route.agent();
         boolean routeChanged = !next.equals(route);
         route = next;
         if (routeChanged) {
@@ -128,7 +128,7 @@ final class TcpListener {
 
     /** Polls the agent of a node that is being promoted, which knows before the store that it accepts clients. */
     private void awaitPromotion(TcpRoute promoting) {
-        Optional<Endpoint> agent = promoting.afterPromotion().flatMap(TcpRoute::agent);
+        Optional<AgentAddress> agent = promoting.afterPromotion().flatMap(TcpRoute::agent);
         if (agent.isEmpty() || closed || !promoting.equals(route)) {
             return;
         }

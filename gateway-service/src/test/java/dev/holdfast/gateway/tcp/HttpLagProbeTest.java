@@ -3,6 +3,9 @@ package dev.holdfast.gateway.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.api.agent.AgentAddress;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.Credentials;
 import java.net.SocketAddress;
@@ -36,7 +39,8 @@ class HttpLagProbeTest {
         ConnectionProvider pool = ConnectionProvider.create("test", 1);
         try {
             HttpClient http = HttpClient.create(pool);
-            Endpoint agent = new Endpoint("127.0.0.1", server.port());
+            AgentAddress agent = new AgentAddress.OfNode(
+                    new ClusterId("db"), new NodeId("db-1"), new Endpoint("127.0.0.1", server.port()));
             BlockingQueue<Object> results = new LinkedBlockingQueue<>();
 
             // The first probes can time out while classes are loaded, which closes their connections.

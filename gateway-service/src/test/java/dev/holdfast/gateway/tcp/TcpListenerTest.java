@@ -2,6 +2,7 @@ package dev.holdfast.gateway.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.feed.PostgresPrimary;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerKind;
@@ -57,12 +58,12 @@ class TcpListenerTest {
     private final class FakePrimaryProbe implements PrimaryProbe {
 
         @Override
-        public void probe(Endpoint agent, Consumer<Result> callback) {
+        public void probe(AgentAddress agent, Consumer<Result> callback) {
             pendingProbes.add(callback);
         }
 
         @Override
-        public void awaitReady(Endpoint agent, Consumer<Result> callback) {
+        public void awaitReady(AgentAddress agent, Consumer<Result> callback) {
             pendingProbes.add(callback);
         }
     }
@@ -82,7 +83,8 @@ class TcpListenerTest {
                 2,
                 Optional.of(node),
                 PostgresPrimary.PrimaryAvailability.PROMOTING,
-                Optional.of(new Endpoint("127.0.0.1", 9401)));
+                Optional.of(new AgentAddress.OfNode(
+                        new ClusterId("db"), new NodeId("db-1"), new Endpoint("127.0.0.1", 9401))));
         ListenerMeters meters = new ListenerMeters(id, new SimpleMeterRegistry());
         return new TcpListener(id, new ConnectionCounter(), context, meters, promoting, Listeners.NONE);
     }

@@ -20,8 +20,15 @@ import java.util.Map;
  *
  * @param address the node's own address; a node with the same ID at another address is a different node
  * @param tls the TLS settings that gateways use for the node; checks over TLS use them as defaults
+ * @param isConfined whether the check may use the observer's own login only on servers of its cluster. That is so if a
+ *     team may have declared the address, or if the cluster has agents
  */
-public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, HealthCheck check, NodeTls tls) {
+public record CheckTarget(
+        NodeId node, ClusterId cluster, Endpoint address, HealthCheck check, NodeTls tls, boolean isConfined) {
+
+    public CheckTarget(NodeId node, ClusterId cluster, Endpoint address, HealthCheck check, NodeTls tls) {
+        this(node, cluster, address, check, tls, false);
+    }
 
     /** @param check the cluster's check, with values in place of references to secret files */
     static CheckTarget of(Cluster cluster, HealthCheck check, Node node) {
@@ -33,7 +40,8 @@ public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, Heal
                 cluster.spec()
                         .as(RoutedClusterSpec.class)
                         .flatMap(RoutedClusterSpec::tls)
-                        .orElse(NodeTls.DEFAULT));
+                        .orElse(NodeTls.DEFAULT),
+                cluster.spec().hasAgents() || !cluster.spec().labels().isEmpty());
     }
 
     /** Returns the node's host with the check's port, which defaults to the node's port. */

@@ -30,9 +30,14 @@ public record MonitorRoleSettings(
         }
     }
 
+    /** Returns whether the user logs in with the observer's certificate. */
+    boolean appliesTo(String user) {
+        return !sslCert.isEmpty() && user.equals(ROLE);
+    }
+
     /** Returns the driver properties that present the certificate; empty for any other user. */
     Map<String, String> driverProperties(String user, boolean verifyHost) {
-        return sslCert.isEmpty() || !user.equals(ROLE)
+        return !appliesTo(user)
                 ? Map.of()
                 : Map.of(
                         "sslmode", verifyHost ? "verify-full" : "verify-ca",

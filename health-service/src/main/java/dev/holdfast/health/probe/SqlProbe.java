@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.check.PostgresCheck;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.ServerParameters;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -48,6 +50,9 @@ final class SqlProbe implements ProtocolProbe {
             SELECT pg_is_in_recovery(), receiver.pid IS NOT NULL,
                    pg_wal_lsn_diff(receiver.latest_end_lsn, pg_last_wal_replay_lsn())
             FROM (SELECT 1) AS one LEFT JOIN pg_stat_wal_receiver AS receiver ON true""";
+
+    private static final String CLUSTER_QUERY =
+            "SELECT pg_catalog.current_setting('" + ServerParameters.CLUSTER + "', true)";
 
     /** SQLSTATE classes for a broken connection and for a session that the server terminated. */
     private static final String CONNECTION_BROKEN = "08";
@@ -112,7 +117,24 @@ final class SqlProbe implements ProtocolProbe {
         } else {
             cached.ifPresent(session -> close(session.connection()));
         }
-        return execute(target, connect(target, check), check);
+        Connection connection = connect(target, check);
+        if (target.isConfined() && monitorRole.appliesTo(check.user())) {
+            requireCluster(connection, target.cluster());
+        }
+        return execute(target, connection, check);
+    }
+
+    /** Every cluster admits the observers, so the address alone could lead to another. Closes the connection on failure. */
+    private static void requireCluster(Connection connection, ClusterId cluster) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(CLUSTER_QUERY)) {
+            if (!row.next() || !cluster.value().equals(row.getString(1))) {
+                throw new SQLException("the server is not a node of cluster " + cluster);
+            }
+        } catch (SQLException e) {
+            close(connection);
+            throw e;
+        }
     }
 
     /** Closes the connection on any error, and caches it otherwise. */

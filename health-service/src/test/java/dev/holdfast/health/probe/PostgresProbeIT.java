@@ -29,6 +29,7 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -60,6 +61,7 @@ class PostgresProbeIT {
     }
 
     private NettyProber prober = newProber(MonitorRoleSettings.NONE);
+    private boolean isConfined;
 
     @AfterAll
     static void disposeLoops() {
@@ -180,6 +182,15 @@ class PostgresProbeIT {
             // The failing query closes the session, whose idle timer another test would count.
             assertThat(sql(server, user + ", 'query': 'SELECT 1 / 0'", LONG_TIMEOUT))
                     .contains("division by zero");
+
+            isConfined = true;
+            for (String cluster : List.of("other", "orders")) {
+                server.stop();
+                server.configure("holdfast.cluster = '" + cluster + "'");
+                server.start();
+                assertThat(sql(server, user + ", 'query': 'SELECT 1 / 0'", LONG_TIMEOUT))
+                        .contains(cluster.equals("orders") ? "division by zero" : "is not a node of cluster orders");
+            }
         }
     }
 
@@ -266,8 +277,8 @@ class PostgresProbeIT {
     }
 
     private String probe(Endpoint address, HealthCheck check) {
-        ProbeResult result = prober.probe(
-                        new CheckTarget(new NodeId("pg-1"), new ClusterId("orders"), address, check, NodeTls.DEFAULT))
+        ProbeResult result = prober.probe(new CheckTarget(
+                        new NodeId("pg-1"), new ClusterId("orders"), address, check, NodeTls.DEFAULT, isConfined))
                 .blockOptional()
                 .orElseThrow();
         return result.outcome() + ": " + result.detail();

@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -34,6 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
  * archiving continues while it or the control plane is down. Thread-safe.
  */
 final class WalArchive {
+
+    private static final Logger log = LoggerFactory.getLogger(WalArchive.class);
 
     /** PostgreSQL tries each file three times before it pauses. */
     private static final int ATTEMPTS_PER_FILE = 3;
@@ -69,6 +73,7 @@ final class WalArchive {
         String database = local.dataDirectory().readControlFile().systemIdentifier();
         BackupSettings settings = location.settings();
         String fingerprint = FINGERPRINTS.writeValueAsString(List.of(
+                location.cluster(),
                 location.repository(),
                 settings.engine(),
                 settings.pgbackrest(),
@@ -91,10 +96,23 @@ final class WalArchive {
             throw new PostgresException("The " + location + " holds backups of another database (system identifier "
                     + stored.get() + ", not " + database + "); restore from it, or declare another location");
         }
+        claim(repository);
         scripts.install(
                 location,
                 header + repository.archiveScript(),
                 header + repository.restoreScript(local.settings().data()));
+    }
+
+    /** A standby may be unable to write to the repository, and leaves the claim to its primary then. */
+    private void claim(Repository repository) throws IOException, PostgresException, InterruptedException {
+        try {
+            repository.claim();
+        } catch (PostgresException e) {
+            if (!local.observe().inRecovery()) {
+                throw e;
+            }
+            log.warn("Cannot record the owner of the repository: {}", e.getMessage());
+        }
     }
 
     /**

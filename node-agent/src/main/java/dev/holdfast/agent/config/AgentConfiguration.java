@@ -30,8 +30,10 @@ import dev.holdfast.agent.supervision.ShutdownSwitchover;
 import dev.holdfast.agent.supervision.SlotMonitor;
 import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.agent.supervision.ZoneReporter;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.web.ProblemWriter;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,6 +49,7 @@ import java.util.function.LongSupplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
@@ -117,6 +120,12 @@ class AgentConfiguration {
                     HOST + " is set, but spring.aot.enabled always starts the agent of a PostgreSQL node;"
                             + " start a host agent without spring.aot.enabled");
         }
+    }
+
+    @Bean
+    FilterRegistrationBean<IdentityFilter> identityFilter(AgentSettings settings, ProblemWriter problems) {
+        String identity = AgentAddress.OfNode.identityOf(settings.cluster(), settings.node());
+        return IdentityFilter.register(AgentAddress.NODE_HEADER, identity, problems);
     }
 
     @Bean

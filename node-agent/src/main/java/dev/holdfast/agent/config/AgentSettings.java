@@ -9,6 +9,7 @@ import dev.holdfast.agent.postgres.SuperuserPassword;
 import dev.holdfast.agent.supervision.SupervisorTimings;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.ServerParameters;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -252,8 +253,11 @@ public record AgentSettings(
                     superuserAccess);
         }
 
-        private Map<String, String> allParameters() {
+        private Map<String, String> allParameters(ClusterId cluster) {
             Map<String, String> all = new HashMap<>(parameters);
+            if (!commonNames.monitor().isEmpty()) {
+                all.put(ServerParameters.CLUSTER, cluster.value());
+            }
             archiveCommand.ifPresent(command -> {
                 all.putIfAbsent("archive_mode", "on");
                 all.put("archive_command", command);
@@ -294,7 +298,7 @@ public record AgentSettings(
                 new EngineSettings.Network(
                         postgres.port(), postgres.listenAddresses(), postgres.replicationNetworks(), postgres.hba()),
                 postgres.credentials(data),
-                postgres.allParameters(),
+                postgres.allParameters(cluster),
                 postgres.restoreCommand(),
                 new EngineSettings.Timeouts(
                         postgres.callTimeout(),

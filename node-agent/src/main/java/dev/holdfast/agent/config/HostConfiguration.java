@@ -8,8 +8,10 @@ import dev.holdfast.agent.instance.InstanceLauncher;
 import dev.holdfast.agent.instance.InstanceManager;
 import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.supervision.ControlLoop;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.platform.web.ProblemWriter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -23,6 +25,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
@@ -50,6 +53,11 @@ class HostConfiguration {
                 settings.put("holdfast.agent." + name, environment.getProperty("holdfast.agent." + name));
             }
         });
+    }
+
+    @Bean
+    FilterRegistrationBean<IdentityFilter> identityFilter(HostSettings settings, ProblemWriter problems) {
+        return IdentityFilter.register(AgentAddress.HOST_HEADER, settings.host().toString(), problems);
     }
 
     @Bean

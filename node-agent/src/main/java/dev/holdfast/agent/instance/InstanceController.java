@@ -3,9 +3,6 @@ package dev.holdfast.agent.instance;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.api.host.InstanceSpec;
-import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.id.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -13,16 +10,13 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -35,20 +29,10 @@ class InstanceController {
 
     private static final int MAX_LINES = 1000;
 
-    private final HostId host;
     private final InstanceManager instanceManager;
 
-    InstanceController(HostId host, InstanceManager instanceManager) {
-        this.host = host;
+    InstanceController(InstanceManager instanceManager) {
         this.instanceManager = instanceManager;
-    }
-
-    /** Rejects requests for another host. Runs before every handler. */
-    @ModelAttribute
-    void requireThisHost(@RequestHeader(name = HostApi.HOST_HEADER, required = false) Optional<String> targetHost) {
-        if (targetHost.filter(other -> !other.equals(host.value())).isPresent()) {
-            throw new ProblemException(ProblemCode.WRONG_HOST, "This is the agent of host " + host + ".");
-        }
     }
 
     @GetMapping

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Serves the role probes ahead of all other filters, and so without authentication. */
+/** Serves the role probes ahead of the authentication filters. */
 @Configuration(proxyBeanMethods = false)
 class ProbeConfiguration {
 
@@ -32,7 +32,7 @@ class ProbeConfiguration {
         SyncStateCache syncState = new SyncStateCache(engine, executor, nanoClock);
         FilterRegistrationBean<ProbeFilter> registration = new FilterRegistrationBean<>(new ProbeFilter(
                 supervisor, executor, pauseDetector, syncState, lease, nanoClock, sleeper, mapper, problems));
-        registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);
         return registration;
     }
 }

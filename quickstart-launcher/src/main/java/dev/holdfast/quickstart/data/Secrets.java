@@ -84,6 +84,7 @@ public final class Secrets {
     /**
      * Returns the hash of the token that a control service derives from the named secret for {@code scope}.
      *
+     * @param scope followed by a slash and the ID of a cluster or host, if the token is for an agent
      * @throws IOException if the secret is new and the file cannot be written
      */
     public String derivedHash(String name, String scope) throws IOException {

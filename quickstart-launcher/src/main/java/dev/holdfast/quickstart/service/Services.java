@@ -337,7 +337,7 @@ public final class Services {
         Map<String, Object> settings = new HashMap<>(launch.settings());
         settings.put("server.address", "127.0.0.1");
         settings.putAll(addressProperties());
-        settings.putAll(accessProperties(launch.service()));
+        settings.putAll(accessProperties(launch));
         return settings;
     }
 
@@ -369,21 +369,34 @@ public final class Services {
     }
 
     /** Gives each process the hashes of all tokens, and the plaintext only of its own, if it calls other services. */
-    private Map<String, Object> accessProperties(String service) throws IOException {
+    private Map<String, Object> accessProperties(Launch launch) throws IOException {
+        String service = launch.service();
         List<Map<String, Object>> tokens = new ArrayList<>();
-        for (String scope : List.of(Secrets.ADMIN, Secrets.OPERATE, Secrets.READ, "metrics", "agent")) {
+        for (String scope : List.of(Secrets.ADMIN, Secrets.OPERATE, Secrets.READ, "metrics")) {
             tokens.add(tokenProperties(scope, secrets.hash(scope), scope));
         }
         tokens.add(tokenProperties(GATEWAY, secrets.hash(GATEWAY), "gateway"));
         for (String caller : List.of(REGION, FAILOVER)) {
             tokens.add(tokenProperties(caller, secrets.hash(caller), "service"));
-            for (String scope : List.of("gateway-stats", caller.equals(REGION) ? "host-control" : "node-control")) {
-                tokens.add(tokenProperties(caller + "." + scope, secrets.derivedHash(caller, scope), scope));
-            }
+            tokens.add(tokenProperties(
+                    caller + ".gateway-stats", secrets.derivedHash(caller, "gateway-stats"), "gateway-stats"));
+        }
+        if (service.equals(AGENT)) {
+            tokens.add(agentToken(FAILOVER, "node-control", launch, "holdfast.agent.cluster"));
+        } else if (service.equals(HOST_AGENT)) {
+            tokens.add(agentToken(REGION, "host-control", launch, "holdfast.agent.host"));
         }
         return List.of(REGION, FAILOVER, GATEWAY).contains(service)
                 ? Map.of("holdfast.access.tokens", tokens, "holdfast.access.service-token", secrets.get(service))
                 : Map.of("holdfast.access.tokens", tokens);
+    }
+
+    /** @param owner the setting that names the agent's cluster or host */
+    private Map<String, Object> agentToken(String caller, String scope, Launch agent, String owner) throws IOException {
+        return tokenProperties(
+                scope,
+                secrets.derivedHash(caller, scope + "/" + agent.settings().get(owner)),
+                scope);
     }
 
     /** Returns an entry of {@code holdfast.access.tokens}. */

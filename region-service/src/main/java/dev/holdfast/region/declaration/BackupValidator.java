@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Validates the backup settings of a PostgreSQL cluster. */
@@ -70,13 +71,14 @@ public final class BackupValidator {
      * for a restored copy, which has the same system identifier as its source.
      */
     public static void checkUnshared(BackupLocation declared, List<Cluster> clusters, Violations violations) {
-        List<BackupLocation> others = clusters.stream()
-                .filter(cluster -> !cluster.id().equals(declared.cluster()))
+        Map<Boolean, List<BackupLocation>> stored = clusters.stream()
                 .flatMap(cluster -> cluster.spec().backup().stream()
                         .flatMap(settings -> new BackupLocation(cluster.id(), settings).all().stream()))
-                .toList();
+                .collect(
+                        Collectors.partitioningBy(location -> location.cluster().equals(declared.cluster())));
         declared.all().stream()
-                .flatMap(own -> others.stream().filter(own::isSameAs))
+                .filter(own -> stored.getOrDefault(true, List.of()).stream().noneMatch(own::isSameAs))
+                .flatMap(own -> stored.getOrDefault(false, List.of()).stream().filter(own::mayBeSameAs))
                 .findFirst()
                 .ifPresent(other -> violations.add(
                         FIELD + "pgbackrest.stanza",

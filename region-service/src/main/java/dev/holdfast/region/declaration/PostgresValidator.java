@@ -4,6 +4,7 @@ import dev.holdfast.api.VisibleText;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.PostgresCheck;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
@@ -99,10 +100,12 @@ public final class PostgresValidator {
                 "must be POSTGRESQL or TCP on the PostgreSQL port (got " + check.type()
                         + "); change it, or set check.port to a service that supports this protocol");
         violations.addIf(
-                check.postgresql().isPresent(),
+                check.postgresql()
+                        .filter(sql -> sql.role() != PostgresCheck.Role.ANY
+                                || sql.maximumLag().isPresent())
+                        .isPresent(),
                 "check.postgresql",
-                "applies only to servers that Holdfast does not manage; in this "
-                        + "cluster the agents report role and lag, so remove it");
+                "must have no role or maximumLag, because the agents of this cluster report those; remove them");
     }
 
     private static void checkPolicy(FailoverPolicy policy, int nodes, Violations violations) {

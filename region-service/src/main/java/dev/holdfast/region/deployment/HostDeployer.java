@@ -6,9 +6,7 @@ import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.CallFailures;
-import dev.holdfast.platform.client.CallHeaders;
 import dev.holdfast.region.deployment.decision.InstanceIds;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.model.Host;
@@ -46,13 +44,13 @@ final class HostDeployer {
     /** A host that could not start an instance is avoided for this long, also by a rollback. */
     private static final Duration AVOIDANCE_PERIOD = Duration.ofMinutes(10);
 
-    private final Function<Endpoint, HostApi> agents;
+    private final Function<Host, HostApi> agents;
     private final Executor executor;
     private final LongSupplier nanoClock;
     private final Duration lostAfter;
     private final Map<HostId, HostState> hosts = new ConcurrentHashMap<>();
 
-    HostDeployer(Function<Endpoint, HostApi> agents, Executor executor, LongSupplier nanoClock, Duration lostAfter) {
+    HostDeployer(Function<Host, HostApi> agents, Executor executor, LongSupplier nanoClock, Duration lostAfter) {
         this.agents = agents;
         this.executor = executor;
         this.nanoClock = nanoClock;
@@ -130,10 +128,7 @@ final class HostDeployer {
 
     private void submit(DesiredInstances desired, Map<NodeId, Integer> restarts, HostState host) {
         try {
-            host.stopped = CallHeaders.with(
-                    Map.of(HostApi.HOST_HEADER, desired.host().id().value()),
-                    () -> reconcileHost(
-                            desired, restarts, host, agents.apply(desired.host().agent())));
+            host.stopped = reconcileHost(desired, restarts, host, agents.apply(desired.host()));
             host.lastResponseNanos = nanoClock.getAsLong();
             logOnChange(desired.host(), host, "");
         } catch (RestClientException e) {

@@ -6,6 +6,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.platform.access.ClusterAccess;
+import dev.holdfast.platform.authentication.TokenIntrospector;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
@@ -16,11 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
@@ -42,11 +45,14 @@ final class JournalStream {
     private final LongSupplier nanoClock;
     private final JournalFilter filter;
     private final ClusterAccess access;
+    private final Optional<BooleanSupplier> isRevoked =
+            TokenIntrospector.revocationOf(SecurityContextHolder.getContext().getAuthentication());
     private final SseEmitter emitter;
     private final CountDownLatch ended = new CountDownLatch(1);
     private Revision position;
     private long sentAt;
 
+    /** Call it on the thread of the request, whose token it keeps checking. */
     JournalStream(
             ClusterStateStore store,
             JournalSettings settings,
@@ -106,6 +112,9 @@ final class JournalStream {
     private void sendNewEvents() throws IOException, InterruptedException {
         try {
             Revision newest = store.awaitChangeAfter(position, timeUntilHeartbeat());
+            if (isRevoked.filter(BooleanSupplier::getAsBoolean).isPresent()) {
+                end();
+            }
             if (hasEnded()) {
                 return;
             }

@@ -33,7 +33,6 @@ import dev.holdfast.region.declaration.ExistingResources;
 import dev.holdfast.region.declaration.NodeMapper;
 import dev.holdfast.region.declaration.ObjectsValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
-import dev.holdfast.region.declaration.TeamLimits;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import dev.holdfast.region.deployment.model.Instance;
@@ -43,6 +42,8 @@ import dev.holdfast.region.status.AppliedConditions;
 import dev.holdfast.region.status.CurrentHealth;
 import dev.holdfast.region.status.TopologyStatus;
 import dev.holdfast.region.store.Workloads;
+import dev.holdfast.region.team.OwnAddresses;
+import dev.holdfast.region.team.TeamLimits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,8 +64,11 @@ final class ClusterService {
     private final DocumentProcessor documents;
     private final TopologyChangeDescriber describer;
     private final SecretFiles files;
+    private final OwnAddresses own;
 
-    ClusterService(DocumentProcessor documents, TopologyChangeDescriber describer, SecretFiles files) {
+    ClusterService(
+            DocumentProcessor documents, TopologyChangeDescriber describer, SecretFiles files, OwnAddresses own) {
+        this.own = own;
         this.documents = documents;
         this.describer = describer;
         this.files = files;
@@ -95,13 +99,14 @@ final class ClusterService {
     record Overrides(Optional<String> forceReason, Confirmation confirmation) {}
 
     /** A declaration with its errors that do not depend on the stored state. */
-    record Validated(ClusterSpec declaration, List<FieldError> errors) {}
+    record Validated(ClusterSpec declaration, List<FieldError> errors, OwnAddresses.Found own) {}
 
     /** Runs the checks that need no stored state. They take long for many routes, so call it outside the transaction. */
     Validated validate(ClusterSpec declaration) {
         Violations violations = documents.validate(declaration);
         ClusterValidator.checkRouteSettings(declaration, violations);
-        return new Validated(declaration, violations.all());
+        boolean isTeam = ClusterAccess.current().isLimited() && violations.all().isEmpty();
+        return new Validated(declaration, violations.all(), isTeam ? own.findIn(declaration) : OwnAddresses.Found.NONE);
     }
 
     /** Creates or replaces a cluster. A masked secret in the declaration refers to the stored one. */
@@ -112,6 +117,9 @@ final class ClusterService {
         preconditions.require("cluster " + id, existing.map(Cluster::version));
         Violations violations = new Violations();
         submitted.errors().forEach(error -> violations.add(error.field(), error.message()));
+        if (id.equals(ClusterId.STORE)) {
+            violations.add("id", "is reserved for Holdfast's own store; choose another");
+        }
         Optional<ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
         ClusterSpec declared = documents.keepSecrets(
                 NodeMapper.keepDiscoveredZones(
@@ -123,9 +131,8 @@ final class ClusterService {
         if (access.isLimited()) {
             // The later checks describe the other clusters that a declaration conflicts with.
             violations.throwIfAny();
-            List<Cluster> clusters = change.clusters();
-            TeamLimits.checkCluster(access.selection(), clusters, id, declared);
-            TeamLimits.checkNodes(access.selection(), clusters, change.nodes(), id, declared.nodes());
+            Optional<ClusterSpec> stored = before.map(snapshot -> toDeclaration(snapshot.cluster(), snapshot.nodes()));
+            TeamLimits.checkCluster(access.selection(), change, id, declared, stored, submitted.own());
         }
         Set<NodeId> dynamicNodes =
                 dynamicNodeIds(change, id, before.map(ClusterSnapshot::nodes).orElse(List.of()));

@@ -11,12 +11,14 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.platform.access.ClusterAccess;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -31,17 +33,19 @@ import dev.holdfast.region.declaration.PostgresValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
 import dev.holdfast.region.declaration.PublicationValidator;
 import dev.holdfast.region.declaration.SpareValidator;
-import dev.holdfast.region.declaration.TeamLimits;
 import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.status.CurrentHealth;
 import dev.holdfast.region.status.TopologyStatus;
+import dev.holdfast.region.team.OwnAddresses;
+import dev.holdfast.region.team.TeamLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -52,8 +56,10 @@ final class NodeService {
 
     private final DocumentProcessor documents;
     private final TopologyChangeDescriber describer;
+    private final OwnAddresses ownAddresses;
 
-    NodeService(DocumentProcessor documents, TopologyChangeDescriber describer) {
+    NodeService(DocumentProcessor documents, TopologyChangeDescriber describer, OwnAddresses ownAddresses) {
+        this.ownAddresses = ownAddresses;
         this.documents = documents;
         this.describer = describer;
     }
@@ -83,6 +89,23 @@ final class NodeService {
         return change.put(after);
     }
 
+    /** Examines the hosts of a team's declaration. Resolves names, so call it outside the transaction. */
+    OwnAddresses.Found findOwnAddresses(NodeSpec declared) {
+        return ClusterAccess.current().isLimited()
+                ? ownAddresses.findOn(Stream.concat(Stream.ofNullable(declared.address()), declared.agent().stream())
+                        .map(Endpoint::host))
+                : OwnAddresses.Found.NONE;
+    }
+
+    /** Like {@link #findOwnAddresses(NodeSpec)}, for the result of a patch. */
+    OwnAddresses.Found findOwnAddresses(ClusterStateStore store, NodeId id, JsonNode patch) {
+        if (!ClusterAccess.current().isLimited()) {
+            return OwnAddresses.Found.NONE;
+        }
+        NodeSpec current = NodeMapper.toDeclaration(store.read(view -> require(view, id)));
+        return findOwnAddresses(documents.applyPatch(current, patch, NodeSpec.class));
+    }
+
     /**
      * Creates or replaces a node.
      *
@@ -94,17 +117,20 @@ final class NodeService {
             Preconditions preconditions,
             NodeId id,
             NodeSpec declared,
+            OwnAddresses.Found own,
             Optional<String> forceReason) {
         Optional<Node> existing = change.node(id);
         ClusterAccess access = ClusterAccess.current();
         existing.ifPresent(node -> access.require(change, node.cluster()));
-        declared.cluster().filter(_ -> access.isLimited()).ifPresent(owner -> {
-            access.require(change, owner);
-            TeamLimits.checkNodes(access.selection(), change.clusters(), change.nodes(), owner, List.of(declared));
-        });
+        declared.cluster().ifPresent(owner -> access.require(change, owner));
         preconditions.require("node " + id, existing.map(Node::version));
         Violations violations = documents.validate(declared);
         Optional<Cluster> cluster = declared.cluster().flatMap(change::cluster);
+        if (access.isLimited() && cluster.isPresent()) {
+            violations.throwIfAny();
+            Optional<NodeSpec> stored = existing.map(NodeMapper::toDeclaration);
+            TeamLimits.checkNode(access.selection(), change, cluster.get().spec(), declared, stored, own);
+        }
         if (cluster.isEmpty() && declared.cluster().isPresent()) {
             violations.add("cluster", "cluster " + declared.cluster().get() + " is not declared; declare it first");
         }
@@ -143,10 +169,15 @@ final class NodeService {
     }
 
     ResponseEntity<NodeView> patch(
-            StateChange change, Preconditions preconditions, NodeId id, JsonNode patch, Optional<String> forceReason) {
+            StateChange change,
+            Preconditions preconditions,
+            NodeId id,
+            JsonNode patch,
+            OwnAddresses.Found own,
+            Optional<String> forceReason) {
         NodeSpec current = NodeMapper.toDeclaration(require(change, id));
         NodeSpec patched = documents.applyPatch(current, patch, NodeSpec.class);
-        return declare(change, preconditions, id, patched, forceReason);
+        return declare(change, preconditions, id, patched, own, forceReason);
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, NodeId id, Optional<String> forceReason) {

@@ -30,6 +30,7 @@ import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.status.CurrentHealth;
 import dev.holdfast.region.status.TopologyStatus;
+import dev.holdfast.region.team.OwnAddresses;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -128,10 +129,11 @@ class NodesController {
             @RequestBody NodeSpec declaration,
             WriteRequest request) {
         Optional<String> forceReason = authorizeForce(force, reason);
+        OwnAddresses.Found own = service.findOwnAddresses(declaration);
         return writes.execute(
                 request,
                 Optional.of(declaration),
-                change -> service.declare(change, request.preconditions(), id, declaration, forceReason));
+                change -> service.declare(change, request.preconditions(), id, declaration, own, forceReason));
     }
 
     @PatchMapping(
@@ -153,10 +155,11 @@ class NodesController {
             @RequestBody JsonNode patch,
             WriteRequest request) {
         Optional<String> forceReason = authorizeForce(force, reason);
+        OwnAddresses.Found own = service.findOwnAddresses(store, id, patch);
         return writes.execute(
                 request,
                 Optional.of(patch),
-                change -> service.patch(change, request.preconditions(), id, patch, forceReason));
+                change -> service.patch(change, request.preconditions(), id, patch, own, forceReason));
     }
 
     @DeleteMapping("/{id}")

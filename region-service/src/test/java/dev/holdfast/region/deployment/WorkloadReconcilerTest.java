@@ -118,7 +118,7 @@ class WorkloadReconcilerTest {
                         "replica-" + idSequence.incrementAndGet(),
                         this::nanos,
                         new SimpleMeterRegistry()),
-                new HostDeployer(agents::clientFor, Runnable::run, this::nanos, LOST_AFTER),
+                new HostDeployer(host -> agents.clientFor(host.agent()), Runnable::run, this::nanos, LOST_AFTER),
                 new KubernetesDeployer(Map.of(), Runnable::run, this::nanos, SecretFiles.NONE),
                 gateways,
                 () -> traffic,

@@ -1,5 +1,6 @@
 package dev.holdfast.region.store;
 
+import dev.holdfast.platform.access.StoredToken;
 import static dev.holdfast.model.StoreFixtures.SOME_TIME;
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
@@ -91,6 +92,7 @@ class RegionResourcesTest {
                 RegionResources.FORCED_RESTART)) {
             StoredFormat.verify(type.kind(), type.javaType());
         }
+        StoredFormat.verify(StoredToken.TYPE.kind(), StoredToken.class);
     }
 
     @Test

@@ -22,9 +22,9 @@ public final class RequiredScope {
     private static final Pattern SWITCH_PATHS =
             Pattern.compile("/api/v1/(routing-controls(/.*)?|safety-rules/[^/]+/master-switch)");
 
-    /** Commands that replace the data that clients see. */
+    /** Commands that replace the data that clients see, or grant access. */
     private static final Pattern ADMIN_COMMAND_PATHS =
-            Pattern.compile("/api/v1/(restores|clusters/[^/]+/upgrades)(/.*)?", Pattern.DOTALL);
+            Pattern.compile("/api/v1/(restores|tokens|clusters/[^/]+/upgrades)(/.*)?", Pattern.DOTALL);
 
     private RequiredScope() {}
 
@@ -52,8 +52,10 @@ public final class RequiredScope {
      */
     public static Optional<Scope> of(String method, String rawPath) {
         String path = decode(rawPath);
-        if (path.equals(ControlPlaneSnapshots.PATH) || path.equals(RoutingUpdate.PATH)) {
-            // Even for reads, because the export and the feed contain secrets.
+        if (path.equals(ControlPlaneSnapshots.PATH)
+                || path.equals(RoutingUpdate.PATH)
+                || path.equals(AcceptedToken.PATH)) {
+            // Even for reads, because these contain secrets or their hashes.
             return Optional.of(Scope.ADMIN);
         }
         if (READ_METHODS.contains(method)) {

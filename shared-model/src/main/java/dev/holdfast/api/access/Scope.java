@@ -39,7 +39,7 @@ public enum Scope {
             "GET /api/v1/applications/*/regions/*/scale",
             "PUT /api/v1/applications/*/regions/*/scale"),
     /** Calls from a gateway to the control services. */
-    GATEWAY("GET /api/v1/routing-feed", "POST /api/v1/nodes/*/hints"),
+    GATEWAY("GET /api/v1/routing-feed", "GET /api/v1/accepted-tokens", "POST /api/v1/nodes/*/hints"),
     /** Calls from a PostgreSQL agent: the switchover before a primary shuts down, and the report of its zone. */
     AGENT(
             "GET /api/v1/clusters/*/primary",
@@ -111,6 +111,11 @@ public enum Scope {
      */
     public String deriveToken(String serviceToken) {
         return Digest.of(id() + ":" + serviceToken, SHA256_BYTES);
+    }
+
+    /** Derives the token for one cluster or host: the SHA-256 of {@code ID/OWNER:SERVICE_TOKEN}. */
+    public String deriveToken(String owner, String serviceToken) {
+        return Digest.of(id() + "/" + owner + ":" + serviceToken, SHA256_BYTES);
     }
 
     boolean matchesRequest(String method, String path) {

@@ -2,6 +2,7 @@ package dev.holdfast.api.access;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -17,6 +18,24 @@ public record TokenHolder(String name, Set<Scope> scopes, List<Grant> grants) {
     public TokenHolder {
         scopes = Set.copyOf(scopes);
         grants = List.copyOf(grants);
+    }
+
+    /**
+     * Returns a holder whose scopes apply to everything, or, if there are labels, to the clusters that have them.
+     *
+     * @throws IllegalArgumentException if there are labels, and a scope that cannot be limited
+     */
+    public static TokenHolder of(String name, Set<Scope> scopes, Map<String, String> clusterLabels, Allowances allow) {
+        if (clusterLabels.isEmpty()) {
+            return new TokenHolder(name, scopes, List.of());
+        }
+        return new TokenHolder(
+                name,
+                Set.of(),
+                scopes.stream()
+                        .sorted()
+                        .map(scope -> new Grant(scope, clusterLabels, allow))
+                        .toList());
     }
 
     public boolean allows(Scope required) {

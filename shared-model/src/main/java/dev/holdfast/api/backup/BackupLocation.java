@@ -79,6 +79,14 @@ public record BackupLocation(
                 && repository().location().equals(other.repository().location());
     }
 
+    /** Returns whether both refer to the same backups, unless their endpoints are different services. */
+    public boolean mayBeSameAs(BackupLocation other) {
+        return stanza().equals(other.stanza())
+                && repository()
+                        .locationWithoutEndpoint()
+                        .equals(other.repository().locationWithoutEndpoint());
+    }
+
     @Override
     public String toString() {
         return "repository " + repository().location() + " of cluster " + cluster

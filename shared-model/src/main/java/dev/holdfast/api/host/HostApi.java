@@ -15,12 +15,6 @@ import org.springframework.web.service.annotation.PutExchange;
 @HttpExchange("/api/v1/host/instances")
 public interface HostApi {
 
-    /**
-     * Names the intended host, so that another host's agent that has taken over the address rejects the request.
-     * Clients send it with every request.
-     */
-    String HOST_HEADER = "Holdfast-Host";
-
     /** Returns all instances that the agent was asked to run, including those terminated within the last day. */
     @GetExchange
     List<InstanceReport> instances();

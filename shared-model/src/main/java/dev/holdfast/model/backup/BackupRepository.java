@@ -44,6 +44,13 @@ public record BackupRepository(
                 .orElse("");
     }
 
+    /** Returns the directory, or the bucket and the path. A service has many names, so only this is equal for all of them. */
+    public String locationWithoutEndpoint() {
+        return s3.map(bucket -> "s3://" + bucket.bucket() + bucket.path())
+                .or(() -> azure.map(blobs -> "azure://" + blobs.account() + "/" + blobs.container() + blobs.path()))
+                .orElseGet(this::location);
+    }
+
     @Override
     public Optional<String> secretKey() {
         return Optional.of(location());

@@ -10,8 +10,12 @@ import java.util.regex.Pattern;
 /** Validates the PostgreSQL parameters that a cluster may declare, and computes digests of parameter sets. */
 public final class ServerParameters {
 
+    /** The parameter in which an agent states its server's cluster. Observers verify it before they use a shared role. */
+    public static final String CLUSTER = "holdfast.cluster";
+
     /** Parameters that the agent sets for replication and failover, or passes to the server at startup. */
     public static final Set<String> MANAGED = Set.of(
+            CLUSTER,
             "config_file",
             "data_directory",
             "external_pid_file",

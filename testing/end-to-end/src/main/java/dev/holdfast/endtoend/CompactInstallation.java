@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.io.FileUtils;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -50,6 +51,7 @@ public final class CompactInstallation implements AutoCloseable {
     private final ProcessSupervisor supervisor;
     private final ControlApi control;
     private final List<ProcessDefinition> processes = new ArrayList<>();
+    private final Map<String, String> serviceEnvironment = new HashMap<>();
     private Map<String, String> storeEnvironment = Map.of();
     private Function<String, List<String>> agentPrefix = _ -> List.of();
 
@@ -77,6 +79,20 @@ public final class CompactInstallation implements AutoCloseable {
         agentPrefix = prefix;
     }
 
+    /** Gives these variables to the services, if they have not been started yet. */
+    void addEnvironment(Map<String, String> variables) {
+        serviceEnvironment.putAll(variables);
+    }
+
+    Ports ports() {
+        return ports;
+    }
+
+    /** Returns the token with which the agents of the cluster would call failover-service. */
+    String agentToken(String cluster) throws IOException {
+        return cluster + "." + DigestUtils.sha256Hex("agent/" + cluster + ":" + secrets.get(Services.FAILOVER));
+    }
+
     /** Starts all processes, and declares the cluster with these additional fields in {@code postgresql}. */
     public void start(Path postgresBinDir, Path pgbackrest, Map<String, Object> postgresql) throws Exception {
         EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
@@ -84,10 +100,11 @@ public final class CompactInstallation implements AutoCloseable {
         supervisor.awaitReady(EmbeddedStore.PROCESS, START_TIMEOUT);
         store.createDatabase();
         storeEnvironment = store.environment();
+        serviceEnvironment.putAll(storeEnvironment);
         CacheTrainer caches = new CacheTrainer(home, data, supervisor, System.out::println);
         Layout layout = new Layout(1, true, true, false);
         Services services =
-                new Services(data, secrets, ports, layout, store.environment(), Http.CLIENT, caches, postgresBinDir);
+                new Services(data, secrets, ports, layout, serviceEnvironment, Http.CLIENT, caches, postgresBinDir);
         for (ProcessDefinition process : services.compactProcesses(CompactRuntime.prepare(home, data, false))) {
             if (DatabaseNodes.names().contains(process.name())) {
                 // An argument overrides the quickstart's settings, which are in the environment.
@@ -168,7 +185,7 @@ public final class CompactInstallation implements AutoCloseable {
                     name,
                     agentPort,
                     command,
-                    agent.environment(),
+                    environmentOf(cluster, agent),
                     data.logFile(name),
                     ReadinessProbe.httpGet(
                             Http.CLIENT, URI.create("http://127.0.0.1:" + agentPort + "/actuator/health/readiness")),
@@ -220,12 +237,25 @@ public final class CompactInstallation implements AutoCloseable {
                 storeEnvironment.get("HOLDFAST_STORE_PASSWORD"));
     }
 
-    private static ProcessDefinition withCommand(ProcessDefinition process, List<String> start, List<String> end) {
+    /** Returns the environment of an agent of the cluster. The services of another build may send the shared token. */
+    private Map<String, String> environmentOf(String cluster, ProcessDefinition agent) throws IOException {
+        String hashes = secrets.derivedHash(Services.FAILOVER, "node-control/" + cluster)
+                + (home.equals(RunningQuickstart.home())
+                        ? ""
+                        : " " + secrets.derivedHash(Services.FAILOVER, "node-control"));
+        String original = secrets.derivedHash(Services.FAILOVER, "node-control/db");
+        Map<String, String> environment = new HashMap<>(agent.environment());
+        environment.replaceAll((_, value) -> value.replace(original, hashes));
+        return environment;
+    }
+
+    private ProcessDefinition withCommand(ProcessDefinition process, List<String> start, List<String> end)
+            throws IOException {
         return new ProcessDefinition(
                 process.name(),
                 process.port(),
                 Stream.concat(start.stream(), end.stream()).toList(),
-                process.environment(),
+                environmentOf("db", process),
                 process.log(),
                 process.readiness(),
                 process.autoRestart(),

@@ -365,9 +365,7 @@ public final class DistributedSuite implements AutoCloseable {
         for (String scope : List.of(Secrets.ADMIN, "service", "gateway")) {
             tokens.add(Services.tokenProperties(scope, secrets.hash(scope), scope));
         }
-        for (String scope : List.of("gateway-stats", "node-control")) {
-            tokens.add(Services.tokenProperties(scope, secrets.derivedHash("service", scope), scope));
-        }
+        tokens.addAll(DerivedTokens.of(secrets, "db"));
         return tokens;
     }
 

@@ -51,7 +51,8 @@ public final class HostAgents implements AutoCloseable {
     public int start(String host) throws IOException {
         int port = FreePort.find();
         Path state = Files.createDirectories(directory.resolve(host));
-        String token = digest(("host-control:" + quickstart.secret(Services.REGION)).getBytes(StandardCharsets.UTF_8));
+        String token = digest(
+                ("host-control/" + host + ":" + quickstart.secret(Services.REGION)).getBytes(StandardCharsets.UTF_8));
         Map<String, Object> settings = Map.of(
                 "server.port",
                 port,

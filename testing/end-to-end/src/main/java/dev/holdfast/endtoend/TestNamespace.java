@@ -1,15 +1,7 @@
 package dev.holdfast.endtoend;
 
-import java.io.ByteArrayInputStream;
-import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
-import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * A new namespace of the current kubeconfig's cluster, which enforces the restricted Pod Security profile. A release in
@@ -71,21 +63,7 @@ public record TestNamespace(String name, String host, Shell shell) {
     }
 
     public ControlApi control(String token, String authorities) throws Exception {
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
-        var pem = new ByteArrayInputStream(authorities.getBytes(StandardCharsets.US_ASCII));
-        for (var authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-            trusted.setCertificateEntry("ca-" + trusted.size(), authority);
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, trust.getTrustManagers(), null);
-        HttpClient http = HttpClient.newBuilder()
-                .connectTimeout(Duration.ofSeconds(5))
-                .sslContext(tls)
-                .build();
-        return new ControlApi("https://" + host + ":" + nodePort("control", 9000), token, http);
+        return ControlApi.overTls(host + ":" + nodePort("control", 9000), token, authorities);
     }
 
     public void printLogs() throws Exception {

@@ -11,14 +11,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +30,7 @@ import java.util.concurrent.Future;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +57,7 @@ class ApiAccessIT {
             "deleteSilence");
     private static final Set<String> ADMIN_ONLY = Set.of(
             "approveRestore",
+            "createToken",
             "exportControlPlane",
             "startRestore",
             "startUpgrade",
@@ -72,8 +70,6 @@ class ApiAccessIT {
             "gateway", Set.of("reportFailingRequests"),
             "gateway-stats",
                     Set.of("getNodeRoutingState", "getTrafficByNode", "getTrafficByRegion", "getRequestOutcomes"),
-            "node-control", Set.of(),
-            "host-control", Set.of(),
             "service",
                     Set.of(
                             "getNode",
@@ -147,7 +143,15 @@ class ApiAccessIT {
             }
             for (Map.Entry<String, Set<String>> scope : PROCESS_SCOPES.entrySet()) {
                 IntPredicate expected = expectation(scope.getValue().contains(operation.id()));
-                check(operation, scope.getKey(), Optional.of(processToken(scope.getKey())), expected, wrong);
+                // An agent calls the services directly, and only those that have a service token know its token.
+                IntPredicate ofAgent = status -> status == 401 || expected.test(status);
+                boolean isAgent = scope.getKey().equals("agent");
+                check(
+                        operation,
+                        scope.getKey(),
+                        Optional.of(processToken(scope.getKey())),
+                        isAgent ? ofAgent : expected,
+                        wrong);
             }
         }
         assertThat(wrong).isEmpty();
@@ -221,16 +225,16 @@ class ApiAccessIT {
         return status -> allowed ? status != 401 && status != 403 && status < 500 : status == 403;
     }
 
-    private String processToken(String scope) throws NoSuchAlgorithmException {
-        String service = quickstart.secret(scope.equals("host-control") ? "region-service" : "failover-service");
+    private String processToken(String scope) {
+        String service = quickstart.secret("failover-service");
         return switch (scope) {
             case "service" -> service;
             case "gateway" -> quickstart.secret("gateway-service");
-            case "metrics", "agent" -> quickstart.secret(scope);
-            default ->
-                HexFormat.of()
-                        .formatHex(MessageDigest.getInstance("SHA-256")
-                                .digest((scope + ":" + service).getBytes(StandardCharsets.UTF_8)));
+            case "metrics" -> quickstart.secret(scope);
+            case "agent" ->
+                "missing." + DigestUtils.sha256Hex("agent/missing:" + quickstart.secret("failover-service")) + "."
+                        + DigestUtils.sha256Hex("agent/missing:" + quickstart.secret("region-service"));
+            default -> DigestUtils.sha256Hex(scope + ":" + service);
         };
     }
 

@@ -57,6 +57,24 @@ class CommandLineIT {
     }
 
     @Test
+    void createsListsAndRevokesAToken() throws Exception {
+        String token = holdfast.run(
+                        "token create shop-ci --scope admin -l team=shop --allow-port 6000-6099 --expires-in 1d")
+                .strip();
+        ControlApi team =
+                new ControlApi("http://127.0.0.1:" + quickstart.ports().gatewayControl(), token);
+
+        assertThat(team.get("/api/v1/caller").at("/grants/0/allow/ports/0").asString())
+                .isEqualTo("6000-6099");
+        assertThat(holdfast.run("token list"))
+                .containsPattern("shop-ci +ADMIN +team=shop")
+                .doesNotContain(token);
+        assertThat(holdfast.run("token revoke shop-ci")).contains("token/shop-ci revoked");
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> team.get("/api/v1/caller")).hasMessageContaining("401"));
+    }
+
+    @Test
     void appliesTheExamples() throws Exception {
         String manifests = readExamples("examples");
         assertThat(holdfast.run("diff -f -", manifests, 1).out()).contains("+++ applied/cluster/web");

@@ -39,7 +39,7 @@ class ComposeIT {
                                     + " 'host=gateway port=6432 user=app dbname=app sslmode=verify-full"
                                     + " sslrootcert=/etc/holdfast/secrets/ca.crt' -c 'SHOW is_superuser'"))
                     .isEqualTo("off");
-            assertThat(shell.run("docker compose exec -T region holdfast status --server http://gateway:9000"
+            assertThat(shell.run("docker compose exec -T region holdfast status --server https://gateway:9000"
                             + " --token-file /etc/holdfast/secrets/admin-token"))
                     .contains("Cluster db", "PRIMARY");
             first.underLoad("docker kill", () -> killAndRestart(first));
@@ -75,7 +75,7 @@ class ComposeIT {
         try {
             String output = shell.runBash("port() { docker compose port gateway $1 | cut -d: -f2; }\n"
                     + script.replaceAll("(127.0.0.1:|-p )(8080|9000|6432)", "$1\\$(port $2)")
-                            .replaceAll("'(http://[^']*)'", "\"$1\""));
+                            .replaceAll("'(https?://[^']*)'", "\"$1\""));
 
             assertThat(output).contains("web-", "\"formerPrimary\":\"db-1\"", "\"windows\"");
         } finally {
@@ -94,19 +94,20 @@ class ComposeIT {
         assertThat(shell.run("docker compose exec -T gateway ls /etc/holdfast/secrets")
                         .lines())
                 .filteredOn(file -> !file.endsWith("-sha256"))
-                .containsExactly("gateway-token");
+                .containsExactly("ca.crt", "gateway-token", "tls.crt", "tls.key");
         assertThat(shell.run("docker compose exec -T gateway sh -c 'env; cat config/application.yaml'"))
                 .doesNotContain("HOLDFAST_STORE", "jdbc:");
         assertThat(shell.run("docker compose exec -T db-1 ls /etc/holdfast/secrets")
                         .lines())
                 .filteredOn(file -> !file.endsWith("-sha256"))
-                .containsExactly("ca.crt", "postgres-password", "tls.crt", "tls.key");
-        String curl = "docker compose exec -T gateway curl -s -o /dev/null -w '%{http_code}'"
-                + " -H 'Authorization: Bearer " + secret("gateway-token") + "' ";
-        assertThat(shell.run(curl + "-X PUT http://region:9101/api/v1/regions/other"))
+                .containsExactly("agent-token", "ca.crt", "postgres-password", "tls.crt", "tls.key");
+        String curl =
+                "docker compose exec -T gateway curl -s --cacert /etc/holdfast/secrets/ca.crt -o /dev/null -w '%{http_code}'"
+                        + " -H 'Authorization: Bearer " + secret("gateway-token") + "' ";
+        assertThat(shell.run(curl + "-X PUT https://region:9101/api/v1/regions/other"))
                 .isEqualTo("403");
-        assertThat(shell.run(curl + "-X POST http://db-1:9401/api/v1/agent/commands"))
-                .isEqualTo("403");
+        assertThat(shell.run(curl + "-X POST https://db-1:9401/api/v1/agent/commands"))
+                .isEqualTo("401");
     }
 
     /** After two rotations the first tokens are revoked, so the switchover needs every process to have reloaded. */
@@ -142,9 +143,9 @@ class ComposeIT {
         URI listener = published(6432);
         return new Installation(
                 published(8080).toString(),
-                new ControlApi(published(9000).toString(), secret("admin-token")),
+                ControlApi.overTls(published(9000).getAuthority(), secret("admin-token"), secret("ca.crt")),
                 new InetSocketAddress(listener.getHost(), listener.getPort()),
-                secret("postgres-password"));
+                secret("clusters/db/postgres-password"));
     }
 
     private URI published(int port) throws Exception {

@@ -60,6 +60,30 @@ class ConsoleActionsIT {
     }
 
     @Test
+    void showsANewTokenUntilTheDialogIsClosed() {
+        control.respondToWrite("/tokens?dryRun=true", 201, "{\"expiresAt\": \"2026-04-01T00:00:00Z\"}");
+        control.respondToWrite("/tokens", 201, "{\"value\": \"hft_example\"}");
+        tab.open("tokens");
+        tab.button("Create token…").click();
+
+        page.getByLabel("Name", new Page.GetByLabelOptions().setExact(true)).fill("shop-ci");
+        page.getByLabel("Scope").selectOption("ADMIN");
+        page.getByLabel("Cluster labels (optional)").fill("team=shop");
+        page.getByLabel("Listener ports (optional)").fill("6000-6099, 5432");
+        tab.button("Create token").click();
+
+        assertThat(page.getByLabel("Copy the token now. It is not shown again."))
+                .hasValue("hft_example");
+        assertThat(writes("/tokens"))
+                .singleElement()
+                .extracting(RecordedRequest::body)
+                .isEqualTo("{\"id\":\"shop-ci\",\"scopes\":[\"ADMIN\"],\"clusterLabels\":{\"team\":\"shop\"},"
+                        + "\"allow\":{\"ports\":[\"6000-6099\",\"5432\"]},\"expiresIn\":\"90d\"}");
+        tab.button("Close").click();
+        assertThat(page.locator("#token-value")).hasCount(0);
+    }
+
+    @Test
     void forcesSwitchoverThatLosesFailoverSlots() {
         String forced = SWITCHOVER + "?force=true";
         control.respondToWrite(SWITCHOVER + "?dryRun=true", 409, "{\"detail\": \"pg-2 lacks the slot cdc.\"}");

@@ -43,6 +43,7 @@ class ConsolePagesIT {
             Map.entry("operations", "No request is in flight."),
             Map.entry("operations/op-1", "pg-2: replaying WAL, 40%"),
             Map.entry("versions", "Mixed versions are running: 0.1.0, 0.2.0."),
+            Map.entry("tokens", "team=shop"),
             Map.entry("journal", "Declared <b>eu</b>"),
             Map.entry("missing", "Page not found"));
 

@@ -363,7 +363,7 @@ class HelmInstallIT {
         String region = "-X PUT https://holdfast-region." + namespace.name() + ".svc:9101/api/v1/regions/other'";
         String agent = "-X POST https://holdfast-pg-db-0." + namespace.name() + ".svc:9401/api/v1/agent/commands'";
         assertThat(kubectl(curl + certificate + region)).contains("requires a token with the scope admin");
-        assertThat(kubectl(curl + certificate + agent)).contains("requires a token with the scope node-control");
+        assertThat(kubectl(curl + certificate + agent)).contains("Send a valid token");
         assertThat(kubectl(curl + agent)).contains("requires a client certificate");
     }
 

@@ -55,6 +55,7 @@ class HelmSitesIT {
         west.shell().run("""
                 deploy/generate-secrets %1$s/credentials
                 cd %1$s
+                openssl rand -hex 24 >credentials/postgres-password
                 openssl rand -hex 24 >credentials/shop-password
                 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 7300 -subj '/CN=Holdfast CA' \\
                   -addext keyUsage=critical,keyCertSign -keyout ca.key -out ca.crt""".formatted(secrets));

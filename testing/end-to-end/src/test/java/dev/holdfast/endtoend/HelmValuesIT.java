@@ -347,7 +347,11 @@ class HelmValuesIT {
                 .isEqualTo(render(command))
                 .contains("kind: ServiceMonitor", "kind: HorizontalPodAutoscaler", "kind: NetworkPolicy")
                 .contains("component: store-ha", "config-map: holdfast-store-record")
-                .doesNotContain("kind: Secret", "ClusterRole", "component: store\n");
+                .doesNotContain("ClusterRole", "component: store\n");
+        // The controller fills in the only Secrets.
+        assertThat(render(command).split("\n---\n", -1))
+                .filteredOn(manifest -> manifest.contains("\nkind: Secret\n"))
+                .allSatisfy(secret -> assertThat(secret).contains("holdfast.dev/tokens-of").doesNotContain("\ndata:"));
     }
 
     /** The API server rejects a change of a Secret's type. */
@@ -375,7 +379,7 @@ class HelmValuesIT {
             Files.writeString(directory.resolve(key), secretValue(secret, key));
         }
         SHELL.run("deploy/generate-secrets " + directory);
-        for (String scope : List.of("service", "gateway-stats", "node-control", "host-control")) {
+        for (String scope : List.of("service", "gateway-stats")) {
             String key = scope + "-token-sha256";
             assertThat(directory.resolve(key)).hasContent(secretValue(secret, key));
         }
@@ -433,10 +437,10 @@ class HelmValuesIT {
         assertThat(directory.resolve("store-encryption-keys")).doesNotExist();
 
         String token = Files.readString(directory.resolve("admin-token"));
-        Files.delete(directory.resolve("agent-token-next"));
+        Files.delete(directory.resolve("gateway-token-next"));
         assertThat(SHELL.attempt("deploy/generate-secrets --rotate " + directory)
                         .errors())
-                .contains("agent-token-next");
+                .contains("gateway-token-next");
         assertThat(directory.resolve("admin-token")).hasContent(token);
     }
 

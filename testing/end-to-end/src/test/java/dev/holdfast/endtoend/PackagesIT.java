@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.testing.GuidePage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -64,6 +66,13 @@ class PackagesIT {
             installation.awaitVersions(versions.previous(), versions.previous());
             failOver(installation);
 
+            installPackages("current");
+            restartControlHosts();
+            failOver(installation);
+            installation.underLoad("replace the shared tokens", this::replaceSharedTokens);
+            installation.awaitVersions(versions.current(), versions.current());
+            failOver(installation);
+
             on(
                     "db-1",
                     "apt-get purge -y holdfast-agent; test -z \"$(pgrep java)\"; pg_isready -h 127.0.0.1;"
@@ -84,7 +93,10 @@ class PackagesIT {
                     .formatted(name, host, versions.directory()));
             on(host, "ln -s /packages/previous ~/holdfast-release; install -d -m 700 /etc/holdfast/secrets");
         }
-        on("workstation", guide.script("Get the packages", "Secrets"));
+        Path previousGuide = Path.of(versions.directory(), "previous/docs/getting-started/virtual-machines.md");
+        on(
+                "workstation",
+                guide.script("Get the packages") + new GuidePage(Files.readString(previousGuide)).script("Secrets"));
         for (String host : List.of("workstation", "store")) {
             shell.run("docker exec -d %s-%s /opt/java/openjdk/bin/jwebserver -b 0.0.0.0 -d /srv -o none -J-Xmx32m"
                     .formatted(name, host));
@@ -167,6 +179,14 @@ class PackagesIT {
         for (String host : DATABASE_HOSTS) {
             on(host, guide.commands("Upgrade").get(1));
         }
+    }
+
+    private void replaceSharedTokens() throws Exception {
+        on("workstation", guide.script("Replace the shared tokens"));
+        for (String host : DATABASE_HOSTS) {
+            copySecrets(host, "clusters/db/node-control-token-sha256");
+        }
+        restartAgents();
     }
 
     private void restartControlHosts() throws Throwable {

@@ -268,6 +268,10 @@ class TeamAccessIT {
             403 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "n", "region": "local", "zone": "a", "address": "AS_IPV6"}]}
             409 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "node-1", "region": "local", "zone": "a", "address": "a:1"}]}
             403 | clusters/new    | {"labels": {"team": "data"}, "check": {"dependsOn": ["sample"]}}
+            422 | clusters/holdfast-store | {"labels": {"team": "data"}}
+            403 | clusters/new    | {"labels": {"team": "data"}, "tls": {"clientBundle": "client-other"}}
+            403 | nodes/new       | {"cluster": "db", "region": "local", "zone": "a", "address": "STORE", "agent": "a:1"}
+            403 | applications/db | {"regions": {"local": {"nodes": 0}}}
             403 | nodes/new         | {"cluster": "sample", "region": "local", "zone": "a", "address": "a:1"}
             403 | nodes/node-1    | {"cluster": "db", "region": "local", "zone": "a", "address": "a:1"}
             """)
@@ -277,7 +281,9 @@ class TeamAccessIT {
         Response response = send(
                 "PUT",
                 path + "?dryRun=true",
-                body.replace("NODE", address).replace("AS_IPV6", "[::ffff:" + address.replace(":", "]:")),
+                body.replace("NODE", address)
+                        .replace("STORE", "localhost:" + quickstart.ports().postgres())
+                        .replace("AS_IPV6", "[::ffff:" + address.replace(":", "]:")),
                 data);
 
         assertThat(response.status()).as(response.body()).isEqualTo(status);
@@ -306,7 +312,7 @@ class TeamAccessIT {
                                         + stored.at("/backup/repository/directory") + "}}"),
                                 web)
                         .body())
-                .contains("belongs to another team");
+                .contains("must be in or below the token's directories");
         assertThat(send(
                                 "PUT",
                                 "applications/idle?dryRun=true",

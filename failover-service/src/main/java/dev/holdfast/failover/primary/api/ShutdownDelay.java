@@ -1,6 +1,7 @@
 package dev.holdfast.failover.primary.api;
 
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -9,6 +10,7 @@ import dev.holdfast.platform.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationListener;
@@ -25,15 +27,17 @@ public final class ShutdownDelay implements ApplicationListener<ContextClosedEve
     /** Leaves time for the rest of the shutdown within the 45 s that the chart grants. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final Set<FailoverPhase> WITHOUT_WRITES =
             Set.of(FailoverPhase.FENCING, FailoverPhase.PROMOTING, FailoverPhase.REPOINTING, FailoverPhase.VERIFYING);
 
     private final ClusterStateStore store;
     private final FailoverCommands commands;
+    private final LongSupplier nanoClock;
 
-    public ShutdownDelay(ClusterStateStore store, FailoverCommands commands) {
+    public ShutdownDelay(ClusterStateStore store, FailoverCommands commands, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.store = store;
         this.commands = commands;
     }
@@ -55,26 +59,32 @@ public final class ShutdownDelay implements ApplicationListener<ContextClosedEve
      */
     public void await(Duration limit) throws InterruptedException {
         commands.rejectSwitchovers();
-        long deadline = System.nanoTime() + limit.toNanos();
+        long deadline = nanoClock.getAsLong() + limit.toNanos();
         try {
             // Unlike a read, this waits for the transaction of a switchover that was accepted just before.
-            List<ClusterId> waiting = store.dryRun(ShutdownDelay::withoutWrites);
-            if (!waiting.isEmpty()) {
-                log.info("Waiting up to {} s for the new primaries of {} before shutdown", limit.toSeconds(), waiting);
+            Observation seen = store.dryRun(Observation::of);
+            if (!seen.withoutWrites().isEmpty()) {
+                log.info("Waiting up to {} s for new primaries of {}", limit.toSeconds(), seen.withoutWrites());
             }
-            while (!waiting.isEmpty() && System.nanoTime() - deadline < 0) {
-                Thread.sleep(POLL_INTERVAL);
-                waiting = store.read(ShutdownDelay::withoutWrites);
+            while (!seen.withoutWrites().isEmpty() && nanoClock.getAsLong() - deadline < 0) {
+                store.awaitChangeAfter(seen.revision(), POLL_INTERVAL);
+                seen = store.read(Observation::of);
             }
         } catch (StoreException e) {
             log.warn("Cannot wait for running switchovers before shutdown: {}", e.getMessage());
         }
     }
 
-    private static List<ClusterId> withoutWrites(StateView view) {
-        return view.primaries().stream()
-                .filter(primary -> WITHOUT_WRITES.contains(primary.record().phase()))
-                .map(ClusterPrimary::cluster)
-                .toList();
+    private record Observation(Revision revision, List<ClusterId> withoutWrites) {
+
+        static Observation of(StateView view) {
+            return new Observation(
+                    view.revision(),
+                    view.primaries().stream()
+                            .filter(primary ->
+                                    WITHOUT_WRITES.contains(primary.record().phase()))
+                            .map(ClusterPrimary::cluster)
+                            .toList());
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.failover.storecluster.config;
 
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
@@ -132,7 +133,8 @@ record StoreClusterSettings(
     }
 
     NodeAddresses addresses() {
-        return new NodeAddresses(endpoints("agent", StoreNode::agent), endpoints("address", StoreNode::address));
+        return NodeAddresses.of(
+                ClusterId.STORE, endpoints("agent", StoreNode::agent), endpoints("address", StoreNode::address));
     }
 
     private Map<NodeId, Endpoint> endpoints(String field, Function<StoreNode, String> value) {

@@ -10,10 +10,14 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.control.apiproxy.UpstreamService;
 import dev.holdfast.gateway.control.problem.ReactiveProblemWriter;
 import dev.holdfast.platform.authentication.OidcSettings;
+import dev.holdfast.platform.authentication.StoredTokens;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.authentication.TokenIntrospector;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.discovery.ServiceDirectory;
 import dev.holdfast.platform.tls.InternalTlsSettings;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -91,8 +95,10 @@ public class AccessConfiguration {
     }
 
     @Bean
-    ReactiveOpaqueTokenIntrospector tokenIntrospector(TokenDirectory tokens, OidcSettings oidc) {
-        TokenIntrospector introspector = new TokenIntrospector(tokens, oidc);
+    ReactiveOpaqueTokenIntrospector tokenIntrospector(
+            TokenDirectory tokens, ServiceDirectory services, Credentials credentials, OidcSettings oidc) {
+        StoredTokens stored = new StoredTokens(new AcceptedTokenReader(services, credentials)::read, System::nanoTime);
+        TokenIntrospector introspector = new TokenIntrospector(tokens, Optional.of(stored), oidc);
         return token -> Mono.fromCallable(() -> introspector.introspect(token))
                 .subscribeOn(introspector.mayBlock(token) ? Schedulers.boundedElastic() : Schedulers.immediate());
     }

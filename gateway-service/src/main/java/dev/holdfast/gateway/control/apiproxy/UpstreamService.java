@@ -73,6 +73,7 @@ public enum UpstreamService {
             case "regions",
                     "journal",
                     "processes",
+                    "tokens",
                     "ownerships",
                     "routing-controls",
                     "safety-rules",

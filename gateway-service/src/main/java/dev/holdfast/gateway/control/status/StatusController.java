@@ -11,6 +11,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,7 +22,9 @@ import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Serves the system status as seen by this gateway. */
 @RestController
@@ -76,8 +79,18 @@ final class StatusController {
         ClusterSelection clusters = readable(caller);
         StatusFeed feed = clusters.all() ? sharedFeed : newFeed.apply(() -> status.apply(clusters));
         return setStreamHeaders(response)
-                .writeAndFlushWith(feed.frames(response.bufferFactory()))
+                .writeAndFlushWith(feed.frames(response.bufferFactory()).takeUntilOther(revocationOf(caller)))
                 .doFinally(end -> streams.release());
+    }
+
+    /** Emits when the caller's token is no longer accepted. */
+    private static Flux<Long> revocationOf(Authentication caller) {
+        return TokenIntrospector.revocationOf(caller)
+                .map(isRevoked -> Flux.interval(Duration.ofSeconds(1))
+                        .onBackpressureDrop()
+                        .publishOn(Schedulers.boundedElastic(), 1)
+                        .filter(_ -> isRevoked.getAsBoolean()))
+                .orElseGet(Flux::never);
     }
 
     private static ClusterSelection readable(Authentication caller) {

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.tcp.route;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.FeedNode;
 import dev.holdfast.api.feed.PostgresPrimary;
@@ -115,7 +116,7 @@ public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRo
 
     /** No readiness probe is needed, because the lag probe fails for a standby that does not accept clients. */
     @Override
-    public Optional<Endpoint> agent() {
+    public Optional<AgentAddress> agent() {
         return Optional.empty();
     }
 

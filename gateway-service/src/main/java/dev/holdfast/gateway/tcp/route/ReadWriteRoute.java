@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.tcp.route;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.FeedNode;
 import dev.holdfast.api.feed.PostgresPrimary;
 import dev.holdfast.api.feed.PostgresPrimary.PrimaryAvailability;
-import dev.holdfast.model.network.Endpoint;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
@@ -18,7 +18,7 @@ import java.util.function.ToIntFunction;
  * @param agent the agent of the primary
  */
 public record ReadWriteRoute(
-        long epoch, Optional<TcpTarget> primary, PrimaryAvailability availability, Optional<Endpoint> agent)
+        long epoch, Optional<TcpTarget> primary, PrimaryAvailability availability, Optional<AgentAddress> agent)
         implements TcpRoute {
 
     /** The route without a known primary: it admits no new connections and closes no existing ones. */
@@ -38,7 +38,8 @@ public record ReadWriteRoute(
                 record.fencingToken().epoch(),
                 node.map(TcpTarget::of),
                 record.availability(),
-                node.flatMap(FeedNode::agent));
+                node.flatMap(primary ->
+                        primary.agent().map(agent -> new AgentAddress.OfNode(cluster.id(), primary.id(), agent))));
     }
 
     /** Returns a route that keeps existing connections, and lets new ones wait. */

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.api.agent.AgentAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
@@ -24,7 +24,7 @@ public sealed interface TcpRoute permits ReadWriteRoute, ReadOnlyRoute {
     Optional<TcpTarget> choose(Set<TcpTarget> tried, ToIntFunction<TcpTarget> open, int turn);
 
     /** Returns the agent that reports whether the target accepts clients; empty with no agent or several targets. */
-    Optional<Endpoint> agent();
+    Optional<AgentAddress> agent();
 
     /**
      * Returns the route that applies once the agent reports that its node accepts clients, or empty if it would be the

@@ -87,6 +87,11 @@ final class PgBackRestRepository implements Repository {
     private static final String PUT_FROM_COPY =
             "\"$0\" \"$1\" repo-get --raw --log-level-console=off \"$3.copy\" | \"$0\" \"$@\" --raw";
 
+    /** An empty file has the owner in its name, which can be read without the repository's key. */
+    private static final String OWNER_PREFIX = "holdfast-owner-";
+
+    private static final Pattern OWNER = Pattern.compile(OWNER_PREFIX + "[a-z0-9-]+");
+
     private static final String INVALID_OPTION = "[031]";
 
     private static final String PUT_EMPTY = "exec \"$0\" \"$@\" </dev/null";
@@ -304,7 +309,37 @@ final class PgBackRestRepository implements Repository {
         if (!READABLE.contains(status.path("code").asInt(-1))) {
             throw failure("info", status.path("message").asString(""));
         }
+        if (!stanza.path("db").isEmpty()) {
+            // Listings are frequent, so only backups and restores check the owner again.
+            manifests.get(location + " " + OWNER_PREFIX + stanza.path("db"), () -> Boolean.toString(isClaimed()));
+        }
         return stanza;
+    }
+
+    @Override
+    public void claim() throws IOException, PostgresException, InterruptedException {
+        if (!isClaimed()) {
+            putEmpty(ownerDirectory() + "/" + OWNER_PREFIX + location.cluster());
+        }
+    }
+
+    /**
+     * Returns whether the stanza has the cluster as its owner, and false if it has none.
+     *
+     * @throws PostgresException if it has another
+     */
+    private boolean isClaimed() throws IOException, PostgresException, InterruptedException {
+        List<String> owners = names(ownerDirectory(), OWNER);
+        if (!owners.isEmpty() && !owners.contains(OWNER_PREFIX + location.cluster())) {
+            throw new PostgresException(("The %s belongs to another cluster; declare another stanza or location."
+                            + " To transfer it, delete the file %s/%s* in the repository")
+                    .formatted(location, ownerDirectory(), OWNER_PREFIX));
+        }
+        return !owners.isEmpty();
+    }
+
+    private String ownerDirectory() {
+        return "archive/" + location.stanza();
     }
 
     private static JsonNode currentDatabase(JsonNode stanza) {
@@ -409,6 +444,7 @@ final class PgBackRestRepository implements Repository {
     @Override
     public void backUp(BackupType type, Map<String, String> annotations, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
+        claim();
         Optional<Duration> offset = Optional.empty();
         BackupType effective = type;
         for (int attempt = 1; ; attempt++) {
@@ -490,6 +526,7 @@ final class PgBackRestRepository implements Repository {
     @Override
     public void restore(Backup backup, Path target, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
+        var _ = isClaimed();
         List<String> arguments = List.of(
                 "restore",
                 "--set=" + backup.label(),
@@ -565,7 +602,10 @@ final class PgBackRestRepository implements Repository {
 
     @Override
     public void putMark(String name) throws IOException, PostgresException, InterruptedException {
-        String path = directoryOf(name) + "/" + name;
+        putEmpty(directoryOf(name) + "/" + name);
+    }
+
+    private void putEmpty(String path) throws IOException, PostgresException, InterruptedException {
         run(List.of("sh", "-c", PUT_EMPTY), List.of("repo-put", "--raw", path), QUERY_TIMEOUT, _ -> {});
     }
 

@@ -63,6 +63,7 @@ public final class Repositories {
         }
         BackupEngine engine = location.settings().engine();
         if (directory.isPresent()) {
+            requireOutsideDataDirectories(directory.get());
             requireEngine(location, directory.get());
         }
         if (engine == BackupEngine.BUILT_IN) {
@@ -72,6 +73,15 @@ public final class Repositories {
         requirePgBackRest();
         return new PgBackRestRepository(
                 pgbackrest, location, local.settings(), binaries, histories, manifests, local.poller(), clock);
+    }
+
+    private static void requireOutsideDataDirectories(Path directory) throws PostgresException {
+        for (Path outer = directory; outer != null; outer = outer.getParent()) {
+            if (Files.exists(outer.resolve("global/pg_control"))) {
+                throw new PostgresException("The repository directory " + directory
+                        + " is in a PostgreSQL data directory; declare another location");
+            }
+        }
     }
 
     /** To the other engine, the directory would look like an empty repository. */

@@ -85,6 +85,16 @@ public interface Repository {
     void initialize() throws IOException, PostgresException, InterruptedException;
 
     /**
+     * Records that the initialized repository belongs to its cluster, so that no other can read or change it under that name.
+     * The built-in engine needs no record, because its paths contain the cluster's ID.
+     *
+     * @throws IOException if pgBackRest cannot be started
+     * @throws PostgresException if pgBackRest cannot read or change the repository, or another cluster owns the stanza
+     * @throws InterruptedException if interrupted while pgBackRest runs; the call can be repeated
+     */
+    default void claim() throws IOException, PostgresException, InterruptedException {}
+
+    /**
      * Returns shell code that archives the file {@code $1} under the name {@code $2}, and fails otherwise.
      *
      * @throws IOException if the built-in engine cannot read its index, or a key file or certificate for pgBackRest

@@ -1,16 +1,24 @@
 package dev.holdfast.platform.access;
 
+import dev.holdfast.api.access.AcceptedToken;
+import dev.holdfast.platform.authentication.StoredTokens;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StoreException;
 import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 
-/** Enforces grants in a control service, and records denials. */
+/** Accepts stored tokens and enforces grants in a control service, and records denials. */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 public class AccessAutoConfiguration {
+
+    private static final Logger log = LoggerFactory.getLogger(AccessAutoConfiguration.class);
 
     @Bean
     ClusterAccessInterceptor clusterAccessInterceptor(ClusterStateStore store, List<ClusterOwnership> owners) {
@@ -20,6 +28,25 @@ public class AccessAutoConfiguration {
     @Bean
     MappedInterceptor clusterAccessMapping(ClusterAccessInterceptor interceptor) {
         return new MappedInterceptor(null, interceptor);
+    }
+
+    @Bean
+    StoredTokens storedTokens(ClusterStateStore store) {
+        return new StoredTokens(() -> readTokens(store), System::nanoTime);
+    }
+
+    private static Optional<List<AcceptedToken>> readTokens(ClusterStateStore store) {
+        try {
+            return Optional.of(store.read(StoredToken::accepted));
+        } catch (StoreException e) {
+            log.warn("Cannot read the stored tokens: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Bean
+    AcceptedTokensController acceptedTokensController(ClusterStateStore store) {
+        return new AcceptedTokensController(store);
     }
 
     @Bean

@@ -13,6 +13,7 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.access.StoredToken;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoredResource;
 import java.time.Instant;
@@ -85,6 +86,8 @@ public record ControlPlaneSnapshot(
                 view.routingControls(),
                 view.storedResources().stream()
                         .filter(resource -> !ALERT_KINDS.contains(resource.id().kind()))
+                        // An import must not bring back a token that has been revoked since.
+                        .filter(resource -> !resource.id().kind().equals(StoredToken.TYPE.kind()))
                         .toList());
     }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.authentication;
 
-import dev.holdfast.api.access.Grant;
+import dev.holdfast.api.access.Allowances;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenHolder;
 import java.io.File;
@@ -52,13 +52,16 @@ public record AccessSettings(
      * @param scopes at least one of {@code read}, {@code operate}, {@code admin}, {@code heartbeat}, {@code metrics}, {@code service},
      *     {@code gateway}, {@code agent}, {@code gateway-stats}, {@code node-control} and {@code host-control}
      * @param clusterLabels limits the scopes to the clusters that have all of these labels
+     * @param allow the lists {@code networks}, {@code ports}, {@code directories} and {@code client-bundles}, with what a
+     *     token with cluster labels may name in declarations
      */
     public record Token(
             String name,
             Optional<String> sha256,
             Optional<File> sha256File,
             Set<Scope> scopes,
-            @DefaultValue Map<String, String> clusterLabels) {
+            @DefaultValue Map<String, String> clusterLabels,
+            @DefaultValue Allowances allow) {
 
         private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,62}");
 
@@ -79,19 +82,15 @@ public record AccessSettings(
                 throw new IllegalArgumentException("holdfast.access.tokens[].scopes of " + name + " must not be empty");
             }
             clusterLabels = Map.copyOf(clusterLabels);
+            if (clusterLabels.isEmpty() && !allow.equals(Allowances.DEFAULT)) {
+                throw new IllegalArgumentException(
+                        "holdfast.access.tokens[].allow of " + name + " has no effect without cluster-labels");
+            }
         }
 
         /** @throws IllegalArgumentException if it has cluster labels, and a scope that cannot be limited */
         TokenHolder holder() {
-            return clusterLabels.isEmpty()
-                    ? new TokenHolder(name, scopes, List.of())
-                    : new TokenHolder(
-                            name,
-                            Set.of(),
-                            scopes.stream()
-                                    .sorted()
-                                    .map(scope -> new Grant(scope, clusterLabels))
-                                    .toList());
+            return TokenHolder.of(name, scopes, clusterLabels, allow);
         }
 
         /** @throws IllegalArgumentException unless {@code text} is one or more hashes, separated by white space */

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.authentication;
 
+import dev.holdfast.api.access.Allowances;
 import dev.holdfast.api.access.Grant;
 import dev.holdfast.api.access.Scope;
 import java.net.URI;
@@ -47,15 +48,20 @@ public record OidcSettings(
      * @param role a value of the roles claim
      * @param scope {@code read}, {@code operate} or {@code admin}
      * @param clusterLabels labels that a cluster must all have
+     * @param allow the lists {@code networks}, {@code ports}, {@code directories} and {@code client-bundles}, with what
+     *     the role may name in declarations
      */
     public record RoleGrant(
-            String role, Scope scope, @DefaultValue Map<String, String> clusterLabels) {
+            String role,
+            Scope scope,
+            @DefaultValue Map<String, String> clusterLabels,
+            @DefaultValue Allowances allow) {
 
         public RoleGrant {
             if (role == null || role.isBlank()) {
                 throw new IllegalArgumentException("holdfast.access.oidc.grants[].role is required");
             }
-            clusterLabels = new Grant(scope, clusterLabels).clusterLabels();
+            clusterLabels = new Grant(scope, clusterLabels, allow).clusterLabels();
         }
     }
 
@@ -94,7 +100,7 @@ public record OidcSettings(
     List<Grant> grantsOf(Collection<?> roles) {
         return grants.stream()
                 .filter(grant -> roles.contains(grant.role()))
-                .map(grant -> new Grant(grant.scope(), grant.clusterLabels()))
+                .map(grant -> new Grant(grant.scope(), grant.clusterLabels(), grant.allow()))
                 .toList();
     }
 

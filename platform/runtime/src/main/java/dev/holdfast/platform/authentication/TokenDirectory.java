@@ -1,5 +1,6 @@
 package dev.holdfast.platform.authentication;
 
+import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenHolder;
 import dev.holdfast.model.postgres.Digest;
 import java.io.IOException;
@@ -58,6 +59,14 @@ public final class TokenDirectory {
     /** Returns the holder of {@code token}; empty if the token is unknown. */
     public Optional<TokenHolder> lookup(String token) {
         return Optional.ofNullable(holdersByHash.get(sha256(token)));
+    }
+
+    /** Returns the cluster whose agents have {@code token}. Only a process with a service token can tell. */
+    Optional<String> findCluster(String token) {
+        return serviceToken.flatMap(own -> ClusterToken.verify(token, own)
+                .filter(_ -> lookup(own)
+                        .filter(holder -> holder.allows(Scope.SERVICE))
+                        .isPresent()));
     }
 
     /** Returns the token with which this process calls the control services; empty if it has none. */

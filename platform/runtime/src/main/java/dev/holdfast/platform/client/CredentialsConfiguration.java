@@ -59,11 +59,12 @@ public class CredentialsConfiguration {
             TokenDirectory tokens,
             InternalTlsSettings settings,
             ObjectProvider<SslBundles> bundles,
-            ObjectProvider<ServerNames> serverNames) {
+            ObjectProvider<ServerNames> serverNames,
+            Optional<SharedTokenAgents> sharedTokenAgents) {
         Optional<InternalTls> tls = settings.enabled()
                 ? Optional.of(new InternalTls(
                         bundles.getObject(), settings.bundle(), serverNames.getIfAvailable(() -> ServerNames.NONE)))
                 : Optional.empty();
-        return new Credentials(tokens::serviceToken, tls);
+        return new Credentials(tokens::serviceToken, tls, sharedTokenAgents.orElse(SharedTokenAgents.NONE));
     }
 }

@@ -1,14 +1,8 @@
 package dev.holdfast.platform.client;
 
 import dev.holdfast.api.access.Scope;
-import dev.holdfast.api.agent.AgentApi;
-import dev.holdfast.api.agent.AgentStreamApi;
-import dev.holdfast.api.agent.ClockApi;
-import dev.holdfast.api.agent.ObjectsApi;
-import dev.holdfast.api.backup.BackupAgentApi;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.gateway.GatewayApi;
-import dev.holdfast.api.host.HostApi;
-import dev.holdfast.api.upgrade.UpgradeAgentApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -21,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
@@ -34,22 +30,12 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
  */
 public final class HttpClients {
 
-    /** The interfaces that gateways and agents serve. */
-    private static final Map<Class<?>, Scope> AUDIENCES = Map.ofEntries(
-            Map.entry(GatewayApi.class, Scope.GATEWAY_STATS),
-            Map.entry(AgentApi.class, Scope.NODE_CONTROL),
-            Map.entry(AgentStreamApi.class, Scope.NODE_CONTROL),
-            Map.entry(BackupAgentApi.class, Scope.NODE_CONTROL),
-            Map.entry(ClockApi.class, Scope.NODE_CONTROL),
-            Map.entry(ObjectsApi.class, Scope.NODE_CONTROL),
-            Map.entry(UpgradeAgentApi.class, Scope.NODE_CONTROL),
-            Map.entry(HostApi.class, Scope.HOST_CONTROL));
-
     private final RestClient.Builder builder;
     private final HttpClient http;
     private final Credentials credentials;
     private final Map<Class<?>, ReplicaSelector<String>> selectors = new ConcurrentHashMap<>();
     private final Map<Endpoint, Peer> agents = new ConcurrentHashMap<>();
+    private final Map<AgentAddress, AgentAuthentication> authentications = new ConcurrentHashMap<>();
 
     /**
      * Creates the factory.
@@ -77,36 +63,54 @@ public final class HttpClients {
 
     /** Returns a client for the HTTP interface of the service at {@code address}. */
     public <T> T newClient(Class<T> api, URI address, Duration timeout) {
-        return newClient(api, address, timeout, new Peer(System::nanoTime), Optional.empty());
+        ClientHttpRequestInterceptor authentication = (request, body, execution) -> {
+            credentials.token().get().ifPresent(token -> request.getHeaders().setBearerAuth(tokenFor(api, token)));
+            return execution.execute(request, body);
+        };
+        Peer peer = new Peer(System::nanoTime);
+        return newClient(api, newBuilder(address, timeout, peer, Optional.empty()), peer, authentication);
     }
 
-    private <T> T newClient(Class<T> api, URI address, Duration timeout, Peer peer, Optional<SecretFiles> secrets) {
+    private RestClient.Builder newBuilder(URI address, Duration timeout, Peer peer, Optional<SecretFiles> secrets) {
         PeerJsonConverter json = new PeerJsonConverter(peer, secrets);
-        RestClient.Builder service = withTimeout(timeout)
+        return withTimeout(timeout)
                 .baseUrl(address.toString())
-                .requestInterceptors(interceptors -> interceptors.addAll(0, List.of(peer, CallHeaders.interceptor())))
                 .configureMessageConverters(
                         converters -> converters.registerDefaults().withJsonConverter(json));
-        service.requestInitializer(request -> credentials
-                .token()
-                .get()
-                .ifPresent(token -> request.getHeaders().setBearerAuth(tokenFor(api, token))));
+    }
+
+    private static <T> T newClient(
+            Class<T> api, RestClient.Builder service, Peer peer, ClientHttpRequestInterceptor authentication) {
+        service.requestInterceptors(all -> all.addAll(0, List.of(peer, CallHeaders.interceptor(), authentication)));
         return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(service.build()))
                 .build()
                 .createClient(api);
     }
 
-    /** Returns a client for the HTTP interface of the agent at {@code agent}. */
-    public <T> T agentClient(Class<T> api, Endpoint agent, Duration timeout) {
-        return newClient(api, credentials.urlOf(agent), timeout, peerOf(agent), Optional.empty());
+    /** Returns a thread-safe function that creates one client for each agent, and keeps it. */
+    public <T> Function<AgentAddress, T> agentClients(Class<T> api, Duration timeout) {
+        return agentClients(api, timeout, Optional.empty());
     }
 
     /**
-     * Returns a client for an agent whose requests contain the values of secrets instead of masks and references. A
-     * request with an unusable secret file fails with a {@link RestClientException} before it is sent.
+     * Returns clients whose requests contain the values of secrets instead of masks and references. A request with an
+     * unusable secret file fails with a {@link RestClientException} before it is sent.
      */
-    public <T> T agentClient(Class<T> api, Endpoint agent, Duration timeout, SecretFiles secrets) {
-        return newClient(api, credentials.urlOf(agent), timeout, peerOf(agent), Optional.of(secrets));
+    public <T> Function<AgentAddress, T> agentClients(Class<T> api, Duration timeout, SecretFiles secrets) {
+        return agentClients(api, timeout, Optional.of(secrets));
+    }
+
+    private <T> Function<AgentAddress, T> agentClients(Class<T> api, Duration timeout, Optional<SecretFiles> secrets) {
+        Map<AgentAddress, T> clients = new ConcurrentHashMap<>();
+        return agent -> clients.computeIfAbsent(agent, _ -> {
+            Peer peer = peerOf(agent.endpoint());
+            return newClient(
+                    api,
+                    newBuilder(credentials.urlOf(agent.endpoint()), timeout, peer, secrets),
+                    peer,
+                    authentications.computeIfAbsent(
+                            agent, _ -> new AgentAuthentication(agent, credentials, System::nanoTime)));
+        });
     }
 
     private Peer peerOf(Endpoint agent) {
@@ -135,10 +139,9 @@ public final class HttpClients {
         return new ClientCache<>(addresses, address -> newClient(api, address, timeout));
     }
 
-    /** A gateway or agent could replay the token that it receives, so that token is valid only for its own API. */
+    /** A gateway could replay the token that it receives, so that token is valid only for its own API. */
     static String tokenFor(Class<?> api, String serviceToken) {
-        Scope audience = AUDIENCES.get(api);
-        return audience == null ? serviceToken : audience.deriveToken(serviceToken);
+        return api == GatewayApi.class ? Scope.GATEWAY_STATS.deriveToken(serviceToken) : serviceToken;
     }
 
     private RestClient.Builder withTimeout(Duration timeout) {

@@ -4,6 +4,7 @@ import static dev.holdfast.platform.authentication.TokenDirectory.sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.access.Allowances;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenHolder;
 import java.io.IOException;
@@ -85,7 +86,7 @@ class TokenDirectoryTest {
 
     private AccessSettings.Token fromFile(String name) {
         return new AccessSettings.Token(
-                name, Optional.empty(), Optional.of(hashes.toFile()), Set.of(Scope.READ), Map.of());
+                name, Optional.empty(), Optional.of(hashes.toFile()), Set.of(Scope.READ), Map.of(), Allowances.DEFAULT);
     }
 
     private TokenDirectory load(AccessSettings.Token... tokens) {

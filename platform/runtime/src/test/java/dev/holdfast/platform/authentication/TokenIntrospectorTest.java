@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
+import dev.holdfast.api.access.Allowances;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -129,9 +130,11 @@ class TokenIntrospectorTest {
                 Optional.of(TokenDirectory.sha256("static.token")),
                 Optional.empty(),
                 Set.of(Scope.ADMIN),
-                Map.of());
+                Map.of(),
+                Allowances.DEFAULT);
         return new TokenIntrospector(
                 new TokenDirectory(new AccessSettings(List.of(emergency), Optional.empty(), Optional.empty())),
+                Optional.empty(),
                 new OidcSettings(
                         Optional.of(URI.create(issuer)),
                         "holdfast",

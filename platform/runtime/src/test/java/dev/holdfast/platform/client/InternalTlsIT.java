@@ -1,8 +1,11 @@
 package dev.holdfast.platform.client;
 
+import dev.holdfast.api.access.Scope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.agent.AgentAddress;
+import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.tls.InternalTls;
 import dev.holdfast.platform.tls.ServerNames;
@@ -51,7 +54,7 @@ class InternalTlsIT {
         var bundles = new DefaultSslBundleRegistry("internal", client.bundleTrusting(byAddress, byName));
         HttpClients clients = clients(bundles, ServerNames.NONE);
 
-        assertThat(call(clients, byAddress)).containsExactly("CN=client /ping Bearer secret");
+        assertThat(call(clients, byAddress)).containsExactly("CN=client /ping Bearer " + Scope.HOST_CONTROL.deriveToken("app-1", "secret"));
         assertThatThrownBy(() -> call(clients, byName)).hasStackTraceContaining("IP address 127.0.0.1");
     }
 
@@ -79,7 +82,7 @@ class InternalTlsIT {
         HttpClients clients = clients(bundles, ServerNames.NONE);
 
         bundles.updateBundle("internal", byName.bundleTrusting(byAddress));
-        assertThat(call(clients, byAddress)).containsExactly("CN=by-name /ping Bearer secret");
+        assertThat(call(clients, byAddress)).containsExactly("CN=by-name /ping Bearer " + Scope.HOST_CONTROL.deriveToken("app-1", "secret"));
 
         bundles.updateBundle("internal", client.bundleTrusting(client));
         assertThatThrownBy(() -> call(clients, byAddress)).hasCauseInstanceOf(SSLHandshakeException.class);
@@ -107,8 +110,10 @@ class InternalTlsIT {
     /** Calls a new server with this certificate, and returns the requests that it received. */
     private List<String> call(HttpClients clients, TestCertificate certificate) throws IOException {
         try (TlsServer server = new TlsServer(certificate.bundleTrusting(client, byName), "{}")) {
-            clients.agentClient(
-                            Api.class, new Endpoint("127.0.0.1", server.url().getPort()), TIMEOUT)
+            clients.agentClients(Api.class, TIMEOUT)
+                    .apply(new AgentAddress.OfHost(
+                            new HostId("app-1"),
+                            new Endpoint("127.0.0.1", server.url().getPort())))
                     .ping();
             return server.requests();
         }

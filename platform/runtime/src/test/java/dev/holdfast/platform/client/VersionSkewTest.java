@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.api.version.ProcessView.ProcessState;
 import dev.holdfast.api.version.Since;
 import dev.holdfast.api.version.Version;
+import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.NodeProblem;
 import java.io.IOException;
@@ -56,7 +58,8 @@ class VersionSkewTest {
             RestClient.builder().requestInterceptor((_, body, _) -> respond(body)),
             Duration.ofSeconds(1),
             Credentials.NONE);
-    private final Agent agent = clients.agentClient(Agent.class, ADDRESS, Duration.ofSeconds(1));
+    private final Agent agent = clients.agentClients(Agent.class, Duration.ofSeconds(1))
+            .apply(new AgentAddress.OfHost(new HostId("app-1"), ADDRESS));
 
     private String version = "0.9.3";
     private HttpStatus status = HttpStatus.OK;
@@ -84,8 +87,11 @@ class VersionSkewTest {
         agent.execute(COMMAND);
         version = "0.10.0-SNAPSHOT";
         agent.execute(COMMAND);
-        clients.agentClient(Agent.class, ADDRESS, Duration.ofSeconds(2)).execute(COMMAND);
-        clients.agentClient(Agent.class, new Endpoint("127.0.0.1", 2), Duration.ofSeconds(1))
+        clients.agentClients(Agent.class, Duration.ofSeconds(2))
+                .apply(new AgentAddress.OfHost(new HostId("app-1"), ADDRESS))
+                .execute(COMMAND);
+        clients.agentClients(Agent.class, Duration.ofSeconds(1))
+                .apply(new AgentAddress.OfHost(new HostId("app-1"), new Endpoint("127.0.0.1", 2)))
                 .execute(COMMAND);
 
         assertThat(sent).containsExactly(OLD_FORM, OLD_FORM, NEW_FORM, OLD_FORM);

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.agent.AgentAddress;
+import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.client.Credentials;
@@ -130,7 +132,8 @@ class SecretFilesTest {
             return new MockClientHttpResponse();
         });
         new HttpClients(builder, Duration.ofSeconds(1), Credentials.NONE)
-                .agentClient(Agent.class, new Endpoint("127.0.0.1", 1), Duration.ofSeconds(1), files)
+                .agentClients(Agent.class, Duration.ofSeconds(1), files)
+                .apply(new AgentAddress.OfHost(new HostId("app-1"), new Endpoint("127.0.0.1", 1)))
                 .send(document);
     }
 }

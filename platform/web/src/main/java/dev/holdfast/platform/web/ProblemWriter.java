@@ -43,7 +43,12 @@ public final class ProblemWriter {
         return ResponseEntity.status(problem.code().status()).headers(all).body(Problem.of(problem, traceId()));
     }
 
-    void write(HttpServletResponse response, ProblemType code, String detail) throws IOException {
+    /**
+     * Writes the response from a servlet filter.
+     *
+     * @throws IOException if the client has gone
+     */
+    public void write(HttpServletResponse response, ProblemType code, String detail) throws IOException {
         response.setStatus(code.status());
         response.setContentType(Problem.MEDIA_TYPE);
         response.getOutputStream().write(mapper.writeValueAsBytes(Problem.of(code, detail, List.of(), traceId())));

@@ -5,11 +5,13 @@ import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.platform.authentication.OidcSettings;
+import dev.holdfast.platform.authentication.StoredTokens;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.authentication.TokenIntrospector;
 import dev.holdfast.platform.client.CredentialsConfiguration;
 import dev.holdfast.platform.tls.InternalTlsSettings;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.server.ConfigurableWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
@@ -25,7 +27,9 @@ import org.springframework.security.config.ObjectPostProcessor;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
 import org.springframework.security.web.SecurityFilterChain;
@@ -55,8 +59,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    OpaqueTokenIntrospector tokenIntrospector(TokenDirectory tokens, OidcSettings oidc) {
-        return new TokenIntrospector(tokens, oidc);
+    OpaqueTokenIntrospector tokenIntrospector(TokenDirectory tokens, Optional<StoredTokens> stored, OidcSettings oidc) {
+        return new TokenIntrospector(tokens, stored, oidc);
     }
 
     @Bean
@@ -115,6 +119,9 @@ class SecurityConfiguration {
         return (authentication, context) -> {
             String method = context.getRequest().getMethod();
             String path = context.getRequest().getRequestURI();
+            if (isOutsideOwnCluster(authentication.get(), path)) {
+                return new AuthorizationDecision(false);
+            }
             return new AuthorizationDecision(RequiredScope.isSatisfied(
                             method,
                             path,
@@ -129,7 +136,16 @@ class SecurityConfiguration {
         };
     }
 
+    private static boolean isOutsideOwnCluster(@Nullable Authentication caller, String path) {
+        return TokenIntrospector.clusterOf(caller)
+                .filter(cluster -> !path.startsWith("/api/v1/clusters/" + cluster + "/"))
+                .isPresent();
+    }
+
     private static String missingScopeMessage(String method, String path) {
+        if (isOutsideOwnCluster(SecurityContextHolder.getContext().getAuthentication(), path)) {
+            return "An agent's token is valid only for its own cluster.";
+        }
         String scope = RequiredScope.of(method, path).map(Scope::id).orElse("read");
         return "%s %s requires a token with the scope %s.".formatted(method, path, scope);
     }

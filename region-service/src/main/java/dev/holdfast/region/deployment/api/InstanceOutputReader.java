@@ -1,12 +1,10 @@
 package dev.holdfast.region.deployment.api;
 
-import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.client.CallFailures;
-import dev.holdfast.platform.client.CallHeaders;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.host.HostAgentClients;
@@ -15,7 +13,6 @@ import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import java.util.List;
-import java.util.Map;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
@@ -35,9 +32,7 @@ final class InstanceOutputReader {
     List<String> tail(ClusterId application, NodeId instance, int lines) {
         Host host = store.read(view -> findHost(view, application, instance));
         try {
-            return CallHeaders.with(
-                    Map.of(HostApi.HOST_HEADER, host.id().value()),
-                    () -> clients.clientFor(host.agent()).output(instance, lines));
+            return clients.clientFor(host).output(instance, lines);
         } catch (RestClientException e) {
             throw new ProblemException(
                     ProblemCode.SERVICE_UNAVAILABLE,

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.api.host.HostApi;
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -447,7 +447,7 @@ class WorkloadApiTest extends ApiTest {
             byte[] response = "[\"%s\", \"%s\"]"
                     .formatted(
                             exchange.getRequestURI().getQuery(),
-                            exchange.getRequestHeaders().getFirst(HostApi.HOST_HEADER))
+                            exchange.getRequestHeaders().getFirst(AgentAddress.HOST_HEADER))
                     .getBytes(UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, response.length);

@@ -1,5 +1,6 @@
 package dev.holdfast.endtoend.site;
 
+import dev.holdfast.endtoend.DerivedTokens;
 import dev.holdfast.endtoend.Http;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
@@ -108,7 +109,7 @@ final class SiteConfiguration {
     }
 
     private Launch agent(Site site, SiteProcess process, String cluster, Path directory) throws IOException {
-        Map<String, Object> settings = commonSettings(site);
+        Map<String, Object> settings = commonSettings(site, cluster);
         settings.put("server.port", agentPort(process));
         settings.put("holdfast.agent.cluster", cluster);
         settings.put("holdfast.agent.node", process.nameIn(site.number()));
@@ -183,13 +184,15 @@ final class SiteConfiguration {
     }
 
     private Map<String, Object> commonSettings(Site site) throws IOException {
+        return commonSettings(site, "none");
+    }
+
+    private Map<String, Object> commonSettings(Site site, String cluster) throws IOException {
         List<Map<String, Object>> tokens = new ArrayList<>();
         for (String scope : List.of(Secrets.ADMIN, "service", "gateway")) {
             tokens.add(Services.tokenProperties(scope, secrets.hash(scope), scope));
         }
-        for (String scope : List.of("gateway-stats", "node-control")) {
-            tokens.add(Services.tokenProperties(scope, secrets.derivedHash("service", scope), scope));
-        }
+        tokens.addAll(DerivedTokens.of(secrets, cluster));
         return new HashMap<>(Map.of(
                 "server.address", site.network().innerAddress(),
                 "holdfast.services.region", urls(REGION_PORT),

@@ -2,6 +2,7 @@ package dev.holdfast.platform.store.postgres;
 
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.holdfast.platform.client.SharedTokenAgents;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerAutoConfiguration;
@@ -12,6 +13,7 @@ import dev.holdfast.platform.store.EncryptionKeys;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.StoredSharedTokenAgents;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -23,6 +25,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -82,6 +85,11 @@ public class PostgresStoreAutoConfiguration {
     @Bean
     static StoreConnections storeConnections() {
         return new StoreConnections();
+    }
+
+    @Bean
+    SharedTokenAgents sharedTokenAgents(ObjectProvider<ClusterStateStore> store) {
+        return new StoredSharedTokenAgents(store::getObject);
     }
 
     @Bean

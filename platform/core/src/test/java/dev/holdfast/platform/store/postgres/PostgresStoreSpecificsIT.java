@@ -9,16 +9,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.client.SharedTokenAgents;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.StoredSharedTokenAgents;
 import dev.holdfast.platform.store.TransactionAbortedException;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -26,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -80,6 +88,32 @@ class PostgresStoreSpecificsIT {
                         """)) {
             assertThat(row.next()).isTrue();
             assertThat(row.getString(1)).as("transaction ID").isEqualTo(row.getString(2));
+        }
+    }
+
+    @Test
+    void onlyTheAgentsOfTheEarlierVersionMayReceiveTheSharedToken() throws Exception {
+        PostgresForTests.Database database = PostgresForTests.freshDatabase();
+        Endpoint address = new Endpoint("db-1", 9401);
+        Node earlier =
+                node("db-1", "db", "north", "a").withFailover(new FailoverTraits(Optional.of(address), 1, false));
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database, "spring.flyway.target=4")) {
+            opened.store().change(change -> {
+                change.record(entry(EventType.CLUSTER_DECLARED));
+                change.put(region("north", "a"));
+                change.put(cluster("db"));
+                return change.put(earlier);
+            });
+        }
+
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database)) {
+            SharedTokenAgents agents = new StoredSharedTokenAgents(opened::store);
+
+            assertThat(agents.contains(new AgentAddress.OfNode(earlier))).isTrue();
+            assertThat(List.of(
+                            new AgentAddress.OfNode(earlier.cluster(), earlier.id(), new Endpoint("other", 9401)),
+                            new AgentAddress.OfNode(earlier.cluster(), new NodeId("db-2"), address)))
+                    .noneMatch(agents::contains);
         }
     }
 

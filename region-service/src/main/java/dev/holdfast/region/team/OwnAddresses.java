@@ -1,0 +1,116 @@
+package dev.holdfast.region.team;
+
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceId;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.stereotype.Component;
+
+/** Recognizes the addresses of the control services, the gateways' control ports and the store, under any name. */
+@Component
+@EnableConfigurationProperties(TeamSettings.class)
+public final class OwnAddresses {
+
+    /** The default data ports of the gateway, which no other process knows, and that of the agents. */
+    private static final Set<Integer> DEFAULT_PORTS = Set.of(8080, 8443, 9401);
+
+    private static final Pattern SERVER = Pattern.compile("(\\[[^]]+]|[^,:]+)(?::(\\d+))?");
+    private static final int POSTGRESQL_PORT = 5432;
+
+    private final ServiceDirectory services;
+    private final List<URI> reserved;
+    private final List<Endpoint> store;
+
+    OwnAddresses(
+            ServiceDirectory services, TeamSettings settings, @Value("${spring.datasource.url:}") String storeUrl) {
+        this.services = services;
+        this.reserved = settings.reservedUrls();
+        this.store = SERVER.matcher(storeUrl.replaceFirst("^[^/]*(//)?([^/?]*).*", "$2"))
+                .results()
+                .map(server -> new Endpoint(
+                        server.group(1).replaceAll("[\\[\\]]", ""),
+                        server.group(2) == null ? POSTGRESQL_PORT : Integer.parseInt(server.group(2))))
+                .toList();
+    }
+
+    /**
+     * What was found out about some hosts.
+     *
+     * @param endpoints Holdfast's own addresses, under the names of those hosts
+     * @param ports those that Holdfast's processes use on any host
+     * @param names the host names of those processes
+     */
+    public record Found(Set<Endpoint> endpoints, Set<Integer> ports, Set<String> names) {
+
+        /** For a caller whose access is not limited. */
+        public static final Found NONE = new Found(Set.of(), Set.of(), Set.of());
+    }
+
+    /** Examines the addresses in the declaration of a cluster. Resolves names, so call it outside of transactions. */
+    public Found findIn(ClusterSpec declaration) {
+        Set<Integer> ports = own().map(Endpoint::port).collect(Collectors.toSet());
+        return findOn(TeamFields.destinationsOf(TeamFields.valuesOf(declaration)).stream()
+                .flatMap(destination -> destination.endpoint().stream())
+                .filter(endpoint -> ports.contains(endpoint.port()))
+                .map(Endpoint::host));
+    }
+
+    /** Examines every port of the hosts. Resolves names, so call it outside of transactions. */
+    public Found findOn(Stream<String> hosts) {
+        Set<Endpoint> endpoints = new HashSet<>();
+        Map<String, Set<InetAddress>> resolved = new HashMap<>();
+        hosts.distinct()
+                .forEach(host -> own().filter(own -> !Collections.disjoint(
+                                resolved.computeIfAbsent(host, OwnAddresses::resolve),
+                                resolved.computeIfAbsent(own.host(), OwnAddresses::resolve)))
+                        .forEach(own -> endpoints.add(new Endpoint(host, own.port()))));
+        return new Found(
+                endpoints,
+                Stream.concat(own().map(Endpoint::port), DEFAULT_PORTS.stream()).collect(Collectors.toSet()),
+                own().map(Endpoint::host).collect(Collectors.toSet()));
+    }
+
+    private Stream<Endpoint> own() {
+        Stream<URI> discovered =
+                Stream.of(ServiceId.values()).flatMap(service -> services.addresses(service).get().stream());
+        return Stream.concat(
+                store.stream(),
+                Stream.concat(reserved.stream(), discovered)
+                        .flatMap(url -> TeamFields.endpointOf(url.toString()).stream()));
+    }
+
+    /** All addresses of this machine count as one, because a process may listen on all of them. */
+    private static Set<InetAddress> resolve(String host) {
+        try {
+            Set<InetAddress> addresses = new HashSet<>();
+            for (InetAddress address : InetAddress.getAllByName(host)) {
+                boolean isLocal = address.isLoopbackAddress()
+                        || address.isAnyLocalAddress()
+                        || NetworkInterface.getByInetAddress(address) != null;
+                addresses.add(isLocal ? InetAddress.getLoopbackAddress() : address);
+            }
+            return addresses;
+        } catch (UnknownHostException notYetCreated) {
+            return Set.of();
+        } catch (SocketException e) {
+            throw new UncheckedIOException("cannot list the addresses of this machine", e);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of {@code team}. */
+@NullMarked
+package dev.holdfast.region.team;
+
+import org.jspecify.annotations.NullMarked;
