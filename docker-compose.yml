@@ -35,8 +35,8 @@ x-holdfast: &holdfast
   environment:
     HOLDFAST_ACCESS_SERVICETOKENFILE: /etc/holdfast/secrets/service-token
     HOLDFAST_STORE_URL: &store-url "jdbc:postgresql://store:5432/holdfast?user=holdfast_store&sslmode=verify-full\
-      &sslfactory=dev.holdfast.platform.tls.PemSocketFactory&sslrootcert=/etc/holdfast/secrets/control/ca.crt\
-      &sslcert=/etc/holdfast/secrets/control/tls.crt&sslkey=/etc/holdfast/secrets/control/tls.key"
+      &sslfactory=dev.holdfast.platform.tls.PemSocketFactory&sslrootcert=/etc/holdfast/secrets/ca.crt\
+      &sslcert=/etc/holdfast/secrets/tls.crt&sslkey=/etc/holdfast/secrets/tls.key"
     HOLDFAST_STORE_ENCRYPTIONKEYS: $${store-encryption-keys}
     HOLDFAST_SECRETFILES_DIRECTORY: /etc/holdfast/secrets/files
   volumes:
@@ -54,11 +54,12 @@ x-database: &database
   dns_opt: ["timeout:1", "attempts:1"]
   healthcheck:
     <<: *healthcheck
-    test: curl -fsS http://127.0.0.1:9401/readiness
+    test: curl -fsS --cacert /etc/holdfast/secrets/ca.crt https://127.0.0.1:9401/readiness
   depends_on:
     secrets: {condition: service_completed_successfully}
 
-x-superuser-access: &superuser-access
+x-agent: &agent
+  SPRING_PROFILES_ACTIVE: agent
   HOLDFAST_AGENT_POSTGRES_SUPERUSERACCESS: ${HOLDFAST_SUPERUSER_ACCESS:-false}
 
 x-web: &web
@@ -82,23 +83,26 @@ services:
     <<: *container
     image: holdfast/node-agent:dev
     build: {context: ., target: node-agent, args: *base-images}
-    # The gateway and the database nodes each get a volume with the token hashes and only their own secret.
+    # The gateway and the database nodes each get a volume with the token hashes and only their own secrets.
     # Prometheus gets only its token, and runs as another user.
     # To rotate the tokens: docker compose run --rm -e ROTATE=1 secrets
     command:
       - sh
       - -ec
       - |
-        generate-secrets $${ROTATE:+--rotate} /etc/holdfast/secrets
         cd /etc/holdfast/secrets
+        # Version 0.1.0 kept the password here.
+        [ ! -s postgres-password ] || [ -d clusters/db ] || install -D -m 600 postgres-password clusters/db/postgres-password
+        generate-secrets $${ROTATE:+--rotate} --cluster db .
         install -C -m 600 -- *-sha256 gateway-token ../gateway-secrets
-        install -C -m 600 -- *-sha256 postgres-password ../database-secrets
-        install -C -m 644 -- metrics-token ../prometheus-secrets
+        install -C -m 600 -- admin-token-sha256 read-token-sha256 clusters/db/* ../database-secrets
         mkdir -p files
         [ -s files/app-password ] || { openssl rand -hex 24 >files/.new && mv files/.new files/app-password; }
-        generate-certificate ../authority control control
+        generate-certificate ../authority . control region health failover 127.0.0.1
+        generate-certificate ../authority ../gateway-secrets gateway gateway localhost 127.0.0.1
         generate-certificate ../authority store store store
         generate-certificate ../authority ../database-secrets db db-1 db-2 db-3 gateway localhost 127.0.0.1
+        install -C -m 644 -- metrics-token ca.crt ../prometheus-secrets
     restart: "no"
     network_mode: none
     volumes:
@@ -126,7 +130,7 @@ services:
       args: {<<: *base-images, SERVICE: region-service}
     healthcheck:
       <<: *healthcheck
-      test: curl -fsS http://127.0.0.1:9101/actuator/health/readiness
+      test: curl -fsS --cacert /etc/holdfast/secrets/ca.crt https://127.0.0.1:9101/actuator/health/readiness
 
   health:
     <<: *holdfast
@@ -144,7 +148,7 @@ services:
       args: {<<: *base-images, SERVICE: health-service}
     healthcheck:
       <<: *healthcheck
-      test: curl -fsS http://127.0.0.1:9201/actuator/health/readiness
+      test: curl -fsS --cacert /etc/holdfast/secrets/ca.crt https://127.0.0.1:9201/actuator/health/readiness
 
   failover:
     <<: *holdfast
@@ -155,7 +159,7 @@ services:
       args: {<<: *base-images, SERVICE: failover-service}
     healthcheck:
       <<: *healthcheck
-      test: curl -fsS http://127.0.0.1:9301/actuator/health/readiness
+      test: curl -fsS --cacert /etc/holdfast/secrets/ca.crt https://127.0.0.1:9301/actuator/health/readiness
     # Compose stops services in reverse order, so `down` does not trigger a failover.
     depends_on:
       store: {condition: service_healthy}
@@ -176,9 +180,10 @@ services:
       - --timeout=10m
       - --allow-removals=${CONFIRM_REMOVALS:-}
       - --token-file=/etc/holdfast/secrets/admin-token
-      - --server=http://region:9101
-      - --failover-server=http://failover:9301
-      - --health-server=http://health:9201
+      - --ca-cert=/etc/holdfast/secrets/ca.crt
+      - --server=https://region:9101
+      - --failover-server=https://failover:9301
+      - --health-server=https://health:9201
     restart: "no"
     volumes: [*secrets, "./deploy/compose/declarations:/declarations:ro,z"]
     depends_on:
@@ -204,7 +209,7 @@ services:
       args: {<<: *base-images, SERVICE: gateway-service}
     healthcheck:
       <<: *healthcheck
-      test: curl -fsS http://127.0.0.1:9000/actuator/health/readiness
+      test: curl -fsS --cacert /etc/holdfast/secrets/ca.crt https://127.0.0.1:9000/actuator/health/readiness
     depends_on:
       region: {condition: service_healthy}
     # The gateway reads the routing feed, and has no access to the store.
@@ -220,7 +225,7 @@ services:
 
   db-1:
     <<: *database
-    environment: {<<: *superuser-access, HOLDFAST_AGENT_NODE: db-1}
+    environment: {<<: *agent, HOLDFAST_AGENT_NODE: db-1}
     volumes:
       - *settings
       - database-secrets:/etc/holdfast/secrets:ro
@@ -229,7 +234,7 @@ services:
 
   db-2:
     <<: *database
-    environment: {<<: *superuser-access, HOLDFAST_AGENT_NODE: db-2}
+    environment: {<<: *agent, HOLDFAST_AGENT_NODE: db-2}
     volumes:
       - *settings
       - database-secrets:/etc/holdfast/secrets:ro
@@ -238,7 +243,7 @@ services:
 
   db-3:
     <<: *database
-    environment: {<<: *superuser-access, HOLDFAST_AGENT_NODE: db-3}
+    environment: {<<: *agent, HOLDFAST_AGENT_NODE: db-3}
     volumes:
       - *settings
       - database-secrets:/etc/holdfast/secrets:ro

@@ -3,6 +3,13 @@
 spring:
   config:
     import: configtree:/etc/holdfast/secrets/
+  ssl:
+    bundle:
+      pem:
+        internal:
+          reload-on-update: true
+          keystore: {certificate: /etc/holdfast/secrets/tls.crt, private-key: /etc/holdfast/secrets/tls.key, verify-keys: true}
+          truststore: {certificate: /etc/holdfast/secrets/ca.crt}
 holdfast:
   access:
     tokens:
@@ -12,22 +19,23 @@ holdfast:
       - {name: service, sha256-file: /etc/holdfast/secrets/service-token-sha256, scopes: [service]}
       - {name: gateway, sha256-file: /etc/holdfast/secrets/gateway-token-sha256, scopes: [gateway]}
       - {name: gateway-stats, sha256-file: /etc/holdfast/secrets/gateway-stats-token-sha256, scopes: [gateway-stats]}
-      - {name: node-control, sha256-file: /etc/holdfast/secrets/node-control-token-sha256, scopes: [node-control]}
+  tls:
+    bundle: internal
   # Mount a directory here for secret-file: references. See docs/guides/secrets.md.
   secret-files:
     directory: /etc/holdfast/secret-files
   services:
-    region: http://region:9101
-    health: http://health:9201
-    failover: http://failover:9301
-    gateways: http://gateway:9000
+    region: https://region:9101
+    health: https://health:9201
+    failover: https://failover:9301
+    gateways: https://gateway:9000
   health:
     observer:
       id: health-1
     monitor-role:
-      ssl-cert: /etc/holdfast/secrets/control/tls.crt
-      ssl-key: /etc/holdfast/secrets/control/tls.key
-      ssl-root-cert: /etc/holdfast/secrets/control/ca.crt
+      ssl-cert: /etc/holdfast/secrets/tls.crt
+      ssl-key: /etc/holdfast/secrets/tls.key
+      ssl-root-cert: /etc/holdfast/secrets/ca.crt
   agent:
     cluster: db
     backup:
@@ -41,6 +49,18 @@ holdfast:
       common-names: {nodes: [db], monitor: [control]}
       hba:
         - hostssl all all samenet scram-sha-256
+---
+spring:
+  config:
+    activate:
+      on-profile: agent
+holdfast:
+  access:
+    tokens:
+      - {name: admin, sha256-file: /etc/holdfast/secrets/admin-token-sha256, scopes: [admin]}
+      - {name: read, sha256-file: /etc/holdfast/secrets/read-token-sha256, scopes: [read]}
+      - {name: metrics, sha256-file: /etc/holdfast/secrets/metrics-token-sha256, scopes: [metrics]}
+      - {name: node-control, sha256-file: /etc/holdfast/secrets/node-control-token-sha256, scopes: [node-control]}
 ---
 spring:
   config:

@@ -13,6 +13,9 @@ alerting:
 scrape_configs:
   - job_name: holdfast
     metrics_path: /actuator/prometheus
+    scheme: https
+    tls_config:
+      ca_file: /etc/holdfast/secrets/ca.crt
     authorization:
       credentials_file: /etc/holdfast/secrets/metrics-token
     static_configs:

@@ -18,7 +18,6 @@ holdfast:
       - {name: metrics, sha256: "${metrics-token-sha256}", scopes: [metrics]}
       - {name: service, sha256: "${service-token-sha256}", scopes: [service]}
       - {name: gateway, sha256: "${gateway-token-sha256}", scopes: [gateway]}
-      - {name: agent, sha256: "${agent-token-sha256}", scopes: [agent]}
   services:
     region: http://control-1:9101,http://control-2:9101,http://control-3:9101
     health: http://control-1:9201,http://control-2:9201,http://control-3:9201

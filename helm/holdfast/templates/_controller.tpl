@@ -23,7 +23,7 @@ controller applies, and the `secrets` that the declarations refer to.
   {{- $owners := include "holdfast.controller.owners" .root | fromJsonArray }}
   {{- $status := list (printf "%s-release-%s" $fullname .root.revision) }}
   {{- $write := "get create patch delete" }}
-  {{- $secrets := list (print $fullname "-release") }}
+  {{- $secrets := list (print $fullname "-release") (include "holdfast.authSecret" .root) }}
   {{- range .secrets }}{{ $secrets = append $secrets .name }}{{ end }}
   {{- /* Each grant is a list: the namespace, the API group, the resource, the verbs and the names. */}}
   {{- $grants := list

@@ -138,9 +138,9 @@ labels:
     secretKeyRef: {name: {{ index . 1 | quote }}, key: {{ index . 2 | quote }}}
 {{- end }}
 
-{{/* The built-in tokens. Each has the scope of its name. */}}
+{{/* The built-in tokens that a component accepts. Each has the scope of its name. */}}
 {{- define "holdfast.tokens" -}}
-[admin, read, metrics, service, gateway, agent, gateway-stats, node-control, host-control]
+[admin, read, metrics{{ if not .isAgent }}, service, gateway, agent, gateway-stats{{ end }}]
 {{- end }}
 
 {{/* The volume with the hashes of the accepted tokens. Of the tokens themselves, it has only `token`, if that is set. */}}
@@ -163,8 +163,13 @@ holdfast:
   access:
     {{- if .token }}
     service-token-file: /etc/holdfast/tokens/token
+    {{- else if .isAgent }}
+    service-token-file: /etc/holdfast/cluster-tokens/agent-token
     {{- end }}
     tokens:
+      {{- if .isAgent }}
+      - {name: node-control, sha256-file: /etc/holdfast/cluster-tokens/node-control-token-sha256, scopes: [node-control]}
+      {{- end }}
       {{- range include "holdfast.tokens" . | fromYamlArray }}
       - {name: {{ . }}, sha256-file: /etc/holdfast/tokens/{{ . }}-token-sha256, scopes: [{{ . }}]}
       {{- end }}

@@ -60,6 +60,7 @@ container:
     - {name: shared-memory, mountPath: /dev/shm}
     - {name: superuser, mountPath: /etc/holdfast/postgres, readOnly: true}
     - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
+    - {name: cluster-tokens, mountPath: /etc/holdfast/cluster-tokens, readOnly: true}
     {{- if .values.backupClaim }}
     - {name: backups, mountPath: {{ dig "backup" "repository" "directory" "" .values.postgresql | quote }}}
     {{- end }}
@@ -71,6 +72,11 @@ volumes:
   - {name: shared-memory, emptyDir: {medium: Memory}}
   - {name: superuser, secret: {secretName: {{ quote .values.secret }}, items: [{key: {{ .values.passwordKey }}, path: password}]}}
   {{- include "holdfast.tokenVolume" . | nindent 2 }}
+  - name: cluster-tokens
+    secret:
+      secretName: {{ include "holdfast.name" . }}.tokens
+      {{- /* With these, a pod waits until the controller has written the keys. */}}
+      items: [{key: agent-token, path: agent-token}, {key: node-control-token-sha256, path: node-control-token-sha256}]
   {{- with .values.backupClaim }}
   - {name: backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
   {{- end }}
@@ -80,8 +86,7 @@ volumes:
 {{- end }}
 
 {{- range $component, $values := include "holdfast.agentSets" . | fromYaml }}
-{{- $token := eq $component "store-ha" | ternary "" "agent" }}
-{{- $cluster := dict "root" $ "component" $component "values" $values "token" $token "certificate" $component }}
+{{- $cluster := dict "root" $ "component" $component "values" $values "isAgent" true "certificate" $component }}
 {{- $credentials := include "holdfast.credentialsConfig" $cluster | fromYaml }}
 {{- $config := mustMergeOverwrite $credentials (include "holdfast.postgres.config" $cluster | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $cluster (dict "config" $config "image" "node-agent" "template" "holdfast.postgres.pod") }}
@@ -95,6 +100,15 @@ metadata:
   annotations:
     {{- $values.serviceAccountAnnotations | default dict | toYaml | nindent 4 }}
 {{- end }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  {{- /* No ID has a period, so no other cluster's Secret has this name. */}}
+  {{- include "holdfast.metadata" (dict "root" $ "component" $component "objectName" (print $name ".tokens")) | nindent 2 }}
+  annotations:
+    {{- /* The controller derives the data from the service token, which the chart cannot always read. */}}
+    holdfast.dev/tokens-of: {{ quote $values.id }}
 ---
 {{ include "holdfast.configMap" $cluster }}
 ---

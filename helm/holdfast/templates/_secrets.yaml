@@ -44,13 +44,23 @@ The keys of one token. Its previous and next values are accepted too, so pods ca
   {{- end }}
   {{ .name }}-sha256: {{ include "holdfast.hashes" $values }}
   {{- if eq .name "service-token" }}
-  {{- /* The control services derive these tokens from the service token. */}}
-  {{- range $scope := list "gateway-stats" "node-control" "host-control" }}
+    {{- /* The control services derive this token from the service token. The controller derives those of the agents. */}}
     {{- $derived := list }}
-    {{- range $values }}{{ $derived = append $derived (print $scope ":" . | sha256sum) }}{{ end }}
-  {{ $scope }}-token-sha256: {{ include "holdfast.hashes" $derived }}
+    {{- range $values }}{{ $derived = append $derived (print "gateway-stats:" . | sha256sum) }}{{ end }}
+  gateway-stats-token-sha256: {{ include "holdfast.hashes" $derived }}
   {{- end }}
+{{- end }}
+
+{{- /*
+The tokens that all agents of version 0.1.0 shared. Its pods mount these keys, and a rotation revokes them. Takes the
+Secret's `existing` data, and `rotate`.
+*/}}
+{{- define "holdfast.sharedTokens" }}
+  {{- $keys := pick .existing "agent-token" "agent-token-sha256" "node-control-token-sha256" "host-control-token-sha256" }}
+  {{- if or .rotate (not $keys) }}
+    {{- $_ := set $keys "agent-token-sha256" (randAlphaNum 40 | sha256sum | b64enc) }}
   {{- end }}
+  {{- toYaml $keys | nindent 2 }}
 {{- end }}
 
 {{- /* A Secret with a random value for each of `keys` that it does not have yet. */}}
@@ -86,6 +96,9 @@ data:
   {{ . }}: {{ get $existing . | default (randAlphaNum 40 | b64enc) | quote }}
   {{- end }}
   {{- end }}
+  {{- if eq .component "auth" }}
+  {{- include "holdfast.sharedTokens" (dict "existing" $existing "rotate" $rotate) }}
+  {{- end }}
 {{- end }}
 
 {{- /* Repeats a generated Secret that the values no longer need, if kubectl apply --prune would delete it. */}}
@@ -110,7 +123,7 @@ data: {{ toJson $secret.data }}
 {{- if .Values.auth.existingSecret }}
   {{- include "holdfast.retiredSecret" (dict "root" . "component" "auth") }}
 {{- else }}
-  {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" }}
+  {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "store-password" }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "auth" "keys" $keys) }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "store-keys" "keys" (list "store-encryption-keys")) }}
 {{- end }}

@@ -70,6 +70,15 @@ holdfast:
   tls:
     agent-common-names: [{{ print $fullname "-tls-pg-{cluster}" | quote }}]
   {{- end }}
+  {{- if eq .component "region" }}
+  region:
+    teams:
+      reserved-urls:
+        - {{ include "holdfast.controlUrl" .root }}
+        {{- range list "region" "failover" }}
+        - {{ include "holdfast.serviceUrl" (dict "root" $.root "component" .) }}
+        {{- end }}
+  {{- end }}
   {{- if eq .component "failover" }}
   failover:
     kubernetes:

@@ -23,7 +23,7 @@ the store needs go into a ConfigMap and a Secret, from which the controller appl
     {{- with $object.Error }}{{ fail (printf "_%s.yaml: %s" $file .) }}{{ end }}
     {{- if not $object }}
     {{- else if include "holdfast.isControlled" $object }}
-      {{- $key := eq $object.kind "Secret" | ternary "secrets" "objects" }}
+      {{- $key := and (eq $object.kind "Secret") (or (hasKey $object "data") (hasKey $object "stringData")) | ternary "secrets" "objects" }}
       {{- $_ := set $texts $key (append (get $texts $key) (printf "---\n%s\n" (trim .))) }}
       {{- $objects = append $objects $object }}
     {{- else }}
@@ -57,6 +57,7 @@ the store needs go into a ConfigMap and a Secret, from which the controller appl
   "owners" $owners
   "services" $services
   "writeStatus" .Values.controller.writeStatus
+  "authSecret" (include "holdfast.authSecret" .)
   "hasSecrets" (not (empty $texts.secrets))
   "placeholders" ($declarations.secrets | default dict)
   "inherited" $inherited

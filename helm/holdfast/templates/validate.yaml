@@ -152,7 +152,7 @@
   {{- end }}
 {{- end }}
 
-{{- $tokens := include "holdfast.tokens" . | fromYamlArray }}
+{{- $tokens := append (include "holdfast.tokens" dict | fromYamlArray) "node-control" }}
 {{- range $index, $token := .Values.auth.tokens }}
   {{- if has $token.name $tokens }}
     {{- fail (printf "auth.tokens[%d].name must differ from %v (got %q)" $index $tokens $token.name) }}

@@ -129,11 +129,11 @@ record DesiredState(Release release, List<HasMetadata> objects, Map<String, Stri
         return documents.isBlank() ? List.of() : client.resourceList(documents).items();
     }
 
-    private static String decode(String base64) {
+    static String decode(String base64) {
         return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
     }
 
-    private static String sha256(String text) {
+    static String sha256(String text) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));

@@ -15,7 +15,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * @param prefix the prefix of the names of the release's objects
  * @param manifests the input of {@code holdfast apply}; empty for a witness
  * @param clusters those of the manifests that declare a cluster
- * @param objects the Kubernetes objects to apply, except for Secrets, as YAML documents
+ * @param objects the Kubernetes objects to apply, except for Secrets with data, as YAML documents
  */
 public record Release(
         String prefix, Settings settings, Optional<String> manifests, List<JsonNode> clusters, String objects) {
@@ -30,6 +30,7 @@ public record Release(
      * @param helmRevision the number of the upgrade that rendered it; 0 for any other rendering
      * @param owners the ConfigMaps with whose deletion Kubernetes deletes the controller's objects
      * @param services the Deployments that must run this revision before it is declared
+     * @param authSecret the Secret with the installation's tokens
      * @param hasSecrets whether the Secret with the ConfigMap's name has more objects
      * @param placeholders the source of each secret in the manifests
      * @param inherited the objects that Helm applied in version 0.1.0
@@ -45,6 +46,7 @@ public record Release(
             List<String> owners,
             List<String> services,
             boolean writeStatus,
+            String authSecret,
             boolean hasSecrets,
             Map<String, SecretKey> placeholders,
             List<GenericKubernetesResource> inherited,

@@ -110,6 +110,8 @@ public final class ReleaseReconciler {
                 new ObjectApplier(client, owners, release.settings().writeStatus());
         Inventory inventory = new Inventory(client, applier, release);
         inventory.addRevision();
+        // The services load a rotation even if the release is rejected, so the agents must too.
+        ClusterTokens.update(client, release.settings().authSecret(), inventory.objects());
         List<StatefulSet> sets = findStatefulSets(inventory).stream()
                 .map(applier::restoreReplicas)
                 .toList();
