@@ -196,6 +196,7 @@ class CertificatesOnPostgresIT {
                 .equals("reject"));
         assertCommitsAfterReconnect(primary);
         assertThat(primary.postmaster()).isEqualTo(postmaster);
+        assertThat(standby.sql("SHOW holdfast.cluster")).isEqualTo("orders");
         Map<String, String> store = login("holdfast_store", issue(directory.resolve("region"), "region", "ca"));
         query(primary, store, "ALTER TABLE orders ADD note text; CREATE TABLE added (id int)");
         assertThat(query(primary, store, "SHOW is_superuser")).isEqualTo("off");

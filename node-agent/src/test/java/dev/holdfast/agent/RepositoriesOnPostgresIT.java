@@ -208,7 +208,7 @@ class RepositoriesOnPostgresIT {
         try (BackupNode node = node("db-1").create(existing)) {
             node.succeed(existing, FULL);
             assertThat(node.api().configureArchive(adopted).error().orElse("")).contains("belongs to another cluster");
-            assertThat(node.fail(adopted, node.stage(LATEST))).contains("belongs to another cluster");
+            assertThat(node.fail(adopted, BackupNode.stage(LATEST))).contains("belongs to another cluster");
             Files.delete(directory.resolve("first/archive/main/holdfast-owner-main"));
             node.configure(adopted);
 

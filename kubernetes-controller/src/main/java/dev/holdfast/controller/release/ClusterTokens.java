@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,10 @@ final class ClusterTokens {
                 .flatMap(object -> Stream.ofNullable(
                         client.secrets().withName(object.name()).get()))
                 .forEach(secret -> {
-                    Map<String, String> data =
-                            derive(secret.getMetadata().getAnnotations().get(CLUSTER), auth);
+                    Map<String, String> data = derive(
+                            Objects.requireNonNull(
+                                    secret.getMetadata().getAnnotations().get(CLUSTER), CLUSTER),
+                            auth);
                     if (!data.equals(decode(secret))) {
                         client.resource(secret)
                                 .patch(

@@ -47,6 +47,7 @@ class PostgresValidatorTest {
             quoteCharacter = '`',
             value = {
                 "'type': 'POSTGRESQL', 'check': {'interval': '2s'}                                  | check.type",
+                "'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL', 'postgresql': {'user': 'a', 'role': 'PRIMARY'}} | check.postgresql",
                 "'type': 'POSTGRESQL', 'check': {'type': 'HTTPS'}                                   | check.type",
                 "'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL', 'timeout': '1001ms'}         | check.timeout",
                 "'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL', 'fastInterval': '1001ms'}    | check.fastInterval",
@@ -80,6 +81,7 @@ class PostgresValidatorTest {
             strings = {
                 "'type': 'POSTGRESQL'",
                 "'type': 'POSTGRESQL', 'check': {'type': 'TCP'}",
+                "'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL', 'postgresql': {'user': 'holdfast_monitor'}}",
                 "'type': 'POSTGRESQL', 'check': {'type': 'HTTP', 'port': 8008, 'path': '/health'}",
                 "'type': 'POSTGRESQL', 'failover': {'durability': 'QUORUM', 'synchronousStandbys': 1}",
                 "'type': 'POSTGRESQL', 'listeners': {'readWrite': 5002, 'readOnly': 5003}",

@@ -1,6 +1,5 @@
 package dev.holdfast.region.store;
 
-import dev.holdfast.platform.access.StoredToken;
 import static dev.holdfast.model.StoreFixtures.SOME_TIME;
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
@@ -30,6 +29,7 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.secret.SecretUrl;
+import dev.holdfast.platform.access.StoredToken;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;

@@ -36,7 +36,7 @@ public record Allowances(
         clientBundles = require("clientBundles", clientBundles, name -> !name.isBlank(), "names");
     }
 
-    /** Returns whether {@code ports} has the port. */
+    /** Returns whether one of the listed ranges has the port. */
     public boolean listsPort(int port) {
         return ports.stream()
                 .map(PORTS::matcher)

@@ -351,7 +351,8 @@ class HelmValuesIT {
         // The controller fills in the only Secrets.
         assertThat(render(command).split("\n---\n", -1))
                 .filteredOn(manifest -> manifest.contains("\nkind: Secret\n"))
-                .allSatisfy(secret -> assertThat(secret).contains("holdfast.dev/tokens-of").doesNotContain("\ndata:"));
+                .allSatisfy(secret ->
+                        assertThat(secret).contains("holdfast.dev/tokens-of").doesNotContain("\ndata:"));
     }
 
     /** The API server rejects a change of a Secret's type. */

@@ -1,9 +1,9 @@
 package dev.holdfast.platform.client;
 
-import dev.holdfast.api.access.Scope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.network.Endpoint;
@@ -54,7 +54,8 @@ class InternalTlsIT {
         var bundles = new DefaultSslBundleRegistry("internal", client.bundleTrusting(byAddress, byName));
         HttpClients clients = clients(bundles, ServerNames.NONE);
 
-        assertThat(call(clients, byAddress)).containsExactly("CN=client /ping Bearer " + Scope.HOST_CONTROL.deriveToken("app-1", "secret"));
+        assertThat(call(clients, byAddress))
+                .containsExactly("CN=client /ping Bearer " + Scope.HOST_CONTROL.deriveToken("app-1", "secret"));
         assertThatThrownBy(() -> call(clients, byName)).hasStackTraceContaining("IP address 127.0.0.1");
     }
 
@@ -82,7 +83,8 @@ class InternalTlsIT {
         HttpClients clients = clients(bundles, ServerNames.NONE);
 
         bundles.updateBundle("internal", byName.bundleTrusting(byAddress));
-        assertThat(call(clients, byAddress)).containsExactly("CN=by-name /ping Bearer " + Scope.HOST_CONTROL.deriveToken("app-1", "secret"));
+        assertThat(call(clients, byAddress))
+                .containsExactly("CN=by-name /ping Bearer " + Scope.HOST_CONTROL.deriveToken("app-1", "secret"));
 
         bundles.updateBundle("internal", client.bundleTrusting(client));
         assertThatThrownBy(() -> call(clients, byAddress)).hasCauseInstanceOf(SSLHandshakeException.class);
