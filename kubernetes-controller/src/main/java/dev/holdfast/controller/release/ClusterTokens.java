@@ -19,6 +19,7 @@ final class ClusterTokens {
     private static final String CLUSTER = "holdfast.dev/tokens-of";
     private static final String SERVICE_TOKEN = "service-token";
     private static final String HASHES = "node-control-token-sha256";
+    private static final String AGENT_TOKEN = "agent-token";
 
     private ClusterTokens() {}
 
@@ -52,16 +53,16 @@ final class ClusterTokens {
         List<String> hashes = new ArrayList<>(values(auth, "node-control/" + cluster)
                 .map(DesiredState::sha256)
                 .toList());
-        // After an upgrade from 0.1.0 and until the first rotation, services of that version can still command the
-        // agents.
+        String token = cluster + "."
+                + String.join(".", values(auth, "agent/" + cluster).toList());
+        // After an upgrade from 0.1.0 and until the first rotation, a rollback can bring back services of that version.
         List<String> shared =
                 values(auth, "node-control").map(DesiredState::sha256).toList();
         if (String.join(" ", shared).equals(auth.get(HASHES))) {
             hashes.addAll(shared);
+            token = auth.getOrDefault(AGENT_TOKEN, token);
         }
-        String token = cluster + "."
-                + String.join(".", values(auth, "agent/" + cluster).toList());
-        return Map.of(HASHES, String.join(" ", hashes), "agent-token", token);
+        return Map.of(HASHES, String.join(" ", hashes), AGENT_TOKEN, token);
     }
 
     private static Stream<String> values(Map<String, String> auth, String scope) {

@@ -33,25 +33,33 @@ class ClusterTokensIT {
     }
 
     @Test
-    void acceptsTheSharedTokenUntilTheFirstRotation() {
+    void keepsTheSharedTokensUntilTheFirstRotation() {
         String shared = Stream.of("a", "b", "c")
                 .map(token -> DesiredState.sha256(DesiredState.sha256("node-control:" + token)))
                 .collect(Collectors.joining(" "));
 
-        assertThat(hashesFor("a", "b", "c", shared)).hasSize(6).contains(shared.split(" ", -1));
-        assertThat(hashesFor("b", "c", "d", shared)).hasSize(3).doesNotContain(shared.split(" ", -1));
+        Map<String, String> before = derive("a", "b", "c", shared);
+        Map<String, String> after = derive("b", "c", "d", shared);
+
+        assertThat(before.get(HASHES)).endsWith(shared);
+        assertThat(before.get("agent-token")).isEqualTo("shared");
+        assertThat(after.get(HASHES)).doesNotContain(shared.split(" ", -1));
+        assertThat(after.get("agent-token")).startsWith("db.");
     }
 
-    private static String[] hashesFor(String previous, String current, String next, String shared) {
-        Map<String, String> auth = Map.of(
-                "service-token-previous",
-                previous,
-                "service-token",
-                current,
-                "service-token-next",
-                next,
-                HASHES,
-                shared);
-        return ClusterTokens.derive("db", auth).getOrDefault(HASHES, "").split(" ", -1);
+    private static Map<String, String> derive(String previous, String current, String next, String shared) {
+        return ClusterTokens.derive(
+                "db",
+                Map.of(
+                        "service-token-previous",
+                        previous,
+                        "service-token",
+                        current,
+                        "service-token-next",
+                        next,
+                        HASHES,
+                        shared,
+                        "agent-token",
+                        "shared"));
     }
 }
