@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.testing.GuidePage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -93,10 +91,10 @@ class PackagesIT {
                     .formatted(name, host, versions.directory()));
             on(host, "ln -s /packages/previous ~/holdfast-release; install -d -m 700 /etc/holdfast/secrets");
         }
-        Path previousGuide = Path.of(versions.directory(), "previous/docs/getting-started/virtual-machines.md");
-        on(
-                "workstation",
-                guide.script("Get the packages") + new GuidePage(Files.readString(previousGuide)).script("Secrets"));
+        on("workstation", guide.script("Get the packages", "Secrets"));
+        // Both sets of packages have the current script. That of the previous version adds the shared tokens.
+        shell.run("docker exec -i %s-workstation sh -s /root/holdfast-secrets <%s/previous/deploy/generate-secrets"
+                .formatted(name, versions.directory()));
         for (String host : List.of("workstation", "store")) {
             shell.run("docker exec -d %s-%s /opt/java/openjdk/bin/jwebserver -b 0.0.0.0 -d /srv -o none -J-Xmx32m"
                     .formatted(name, host));
@@ -129,7 +127,8 @@ class PackagesIT {
     private void adoptDatabase() throws Exception {
         GuidePage adoption = GuidePage.read("guides/adopt-postgresql");
         for (String host : DATABASE_HOSTS) {
-            copySecrets(host, "{metrics,node-control}-token-sha256 postgres-password tls.crt tls.key ca.crt");
+            copySecrets(host, "clusters/db/*");
+            copySecrets(host, "node-control-token-sha256");
             on(
                     host,
                     "until pg_isready; do sleep 1; done; echo 'host all all samenet scram-sha-256'"
@@ -234,7 +233,7 @@ class PackagesIT {
                 "http://" + address + ":8080",
                 new ControlApi("http://" + address + ":9000", on(host, "cat ~/holdfast-secrets/admin-token")),
                 new InetSocketAddress(address, 6432),
-                on(host, "cat ~/holdfast-secrets/postgres-password"));
+                on(host, "cat ~/holdfast-secrets/clusters/db/postgres-password"));
     }
 
     private void copySecrets(String host, String files) throws Exception {
