@@ -120,7 +120,9 @@ class ApiAccessIT {
                 "no token", Optional.empty(),
                 "unknown token", Optional.of("unknown"),
                 "expired token", Optional.of(issuer.token(Map.of("groups", "admin", "exp", 1_000_000))),
-                "wrong audience", Optional.of(issuer.token(Map.of("groups", "admin", "aud", "another"))));
+                "wrong audience", Optional.of(issuer.token(Map.of("groups", "admin", "aud", "another"))),
+                "token for a cluster's agents", Optional.of(derived("node-control/db", "failover-service")),
+                "token for a host's agent", Optional.of(derived("host-control/local", "region-service")));
         for (ApiOperation operation : operations) {
             for (Map.Entry<String, Optional<String>> caller : invalid.entrySet()) {
                 check(operation, caller.getKey(), caller.getValue(), status -> status == 401, wrong);
@@ -143,15 +145,7 @@ class ApiAccessIT {
             }
             for (Map.Entry<String, Set<String>> scope : PROCESS_SCOPES.entrySet()) {
                 IntPredicate expected = expectation(scope.getValue().contains(operation.id()));
-                // An agent calls the services directly, and only those that have a service token know its token.
-                IntPredicate ofAgent = status -> status == 401 || expected.test(status);
-                boolean isAgent = scope.getKey().equals("agent");
-                check(
-                        operation,
-                        scope.getKey(),
-                        Optional.of(processToken(scope.getKey())),
-                        isAgent ? ofAgent : expected,
-                        wrong);
+                check(operation, scope.getKey(), Optional.of(processToken(scope.getKey())), expected, wrong);
             }
         }
         assertThat(wrong).isEmpty();
@@ -226,16 +220,19 @@ class ApiAccessIT {
     }
 
     private String processToken(String scope) {
-        String service = quickstart.secret("failover-service");
         return switch (scope) {
-            case "service" -> service;
+            case "service" -> quickstart.secret("failover-service");
             case "gateway" -> quickstart.secret("gateway-service");
             case "metrics" -> quickstart.secret(scope);
             case "agent" ->
-                "missing." + DigestUtils.sha256Hex("agent/missing:" + quickstart.secret("failover-service")) + "."
-                        + DigestUtils.sha256Hex("agent/missing:" + quickstart.secret("region-service"));
-            default -> DigestUtils.sha256Hex(scope + ":" + service);
+                "missing." + derived("agent/missing", "failover-service") + "."
+                        + derived("agent/missing", "region-service");
+            default -> derived(scope, "failover-service");
         };
+    }
+
+    private String derived(String purpose, String service) {
+        return DigestUtils.sha256Hex(purpose + ":" + quickstart.secret(service));
     }
 
     /** Asks both the gateway and the service behind it, because each must decide by itself. */
@@ -257,7 +254,9 @@ class ApiAccessIT {
                             .build(),
                     BodyHandlers.ofInputStream());
             response.body().close();
-            if (!expected.test(response.statusCode())) {
+            // Only the services that have a service token can derive the token of an agent.
+            boolean unknown = caller.equals("agent") && port != ports.region() && port != ports.failover();
+            if (unknown ? response.statusCode() != 401 : !expected.test(response.statusCode())) {
                 wrong.add("%s as %s on port %d: %d".formatted(operation.id(), caller, port, response.statusCode()));
             }
         }

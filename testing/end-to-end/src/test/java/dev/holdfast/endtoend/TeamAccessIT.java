@@ -100,6 +100,8 @@ class TeamAccessIT {
                         "admin",
                         "HOLDFAST_ACCESS_OIDC_GRANTS_1_CLUSTERLABELS_TEAM",
                         "web",
+                        "HOLDFAST_ACCESS_OIDC_GRANTS_1_ALLOW_DIRECTORIES",
+                        directory.toString(),
                         "HOLDFAST_ACCESS_OIDC_READROLES",
                         "readers",
                         "HOLDFAST_SECRETFILES_DIRECTORY",
@@ -312,7 +314,7 @@ class TeamAccessIT {
                                         + stored.at("/backup/repository/directory") + "}}"),
                                 web)
                         .body())
-                .contains("must be in or below the token's directories");
+                .contains("belongs to another team");
         assertThat(send(
                                 "PUT",
                                 "applications/idle?dryRun=true",

@@ -136,7 +136,7 @@ class ScopeAuthorizationTest {
         List<String> withoutAdmin = forPeople.stream()
                 .filter(
                         operation -> !operation.matches(
-                                "POST /api/v1/(restores|clusters/x/upgrades).*|.* /api/v1/(snapshots/control-plane|routing-feed)"))
+                                "POST /api/v1/(restores|tokens|clusters/x/upgrades).*|.* /api/v1/(snapshots/control-plane|routing-feed)"))
                 .toList();
         return switch (scope) {
             case READ ->
