@@ -63,6 +63,16 @@ Secret's `existing` data, and `rotate`.
   {{- toYaml $keys | nindent 2 }}
 {{- end }}
 
+{{- /* Not empty if the shared tokens stay valid after this revision. */}}
+{{- define "holdfast.acceptsSharedTokens" }}
+  {{- $secret := lookup "v1" "Secret" .Release.Namespace (include "holdfast.authSecret" .) }}
+  {{- $data := $secret.data | default dict }}
+  {{- $hash := print "node-control:" (get $data "service-token-next" | b64dec | trim) | sha256sum | sha256sum }}
+  {{- $revision := dig "metadata" "annotations" "holdfast.dev/token-revision" 1 $secret | int }}
+  {{- $rotates := and (not .Values.auth.existingSecret) (ne (int .Values.auth.revision) $revision) }}
+  {{- if and (contains $hash (get $data "node-control-token-sha256" | b64dec)) (not $rotates) }}true{{ end }}
+{{- end }}
+
 {{- /* A Secret with a random value for each of `keys` that it does not have yet. */}}
 {{- define "holdfast.generatedSecret" }}
 {{- $secret := lookup "v1" "Secret" .root.Release.Namespace (include "holdfast.name" .) }}

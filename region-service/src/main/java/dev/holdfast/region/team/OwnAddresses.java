@@ -74,17 +74,23 @@ public final class OwnAddresses {
 
     /** Examines every port of the hosts. Resolves names, so call it outside of transactions. */
     public Found findOn(Stream<String> hosts) {
+        List<Endpoint> own = own().toList();
         Set<Endpoint> endpoints = new HashSet<>();
         Map<String, Set<InetAddress>> resolved = new HashMap<>();
-        hosts.distinct()
-                .forEach(host -> own().filter(own -> !Collections.disjoint(
-                                resolved.computeIfAbsent(host, OwnAddresses::resolve),
-                                resolved.computeIfAbsent(own.host(), OwnAddresses::resolve)))
-                        .forEach(own -> endpoints.add(new Endpoint(host, own.port()))));
+        for (String host : hosts.distinct().toList()) {
+            for (Endpoint candidate : own) {
+                if (!Collections.disjoint(
+                        resolved.computeIfAbsent(host, OwnAddresses::resolve),
+                        resolved.computeIfAbsent(candidate.host(), OwnAddresses::resolve))) {
+                    endpoints.add(new Endpoint(host, candidate.port()));
+                }
+            }
+        }
         return new Found(
                 endpoints,
-                Stream.concat(own().map(Endpoint::port), DEFAULT_PORTS.stream()).collect(Collectors.toSet()),
-                own().map(Endpoint::host).collect(Collectors.toSet()));
+                Stream.concat(own.stream().map(Endpoint::port), DEFAULT_PORTS.stream())
+                        .collect(Collectors.toSet()),
+                own.stream().map(Endpoint::host).collect(Collectors.toSet()));
     }
 
     private Stream<Endpoint> own() {

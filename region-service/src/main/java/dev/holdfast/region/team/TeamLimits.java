@@ -30,9 +30,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps a caller whose access is limited to some clusters from taking what belongs to others or to
- * Holdfast; see {@link TeamRule}. Only what a declaration
- * adds is checked, so a team can keep what an administrator has declared for it. No error names another cluster.
+ * Keeps a caller whose access is limited to some clusters from taking what belongs to others or to Holdfast; see
+ * {@link TeamRule}. Only what a declaration adds is checked, so a team can keep what an administrator has declared for
+ * it. No error names another cluster.
  *
  * <p>Every check throws {@link ProblemException} with {@code forbidden}, and passes if access is unlimited.
  */
@@ -140,36 +140,66 @@ public final class TeamLimits {
                 .toList();
         List<TeamFields.Value> values = TeamFields.valuesOf(declared);
         List<TeamFields.Value> stored = before.map(TeamFields::valuesOf).orElse(List.of());
-        Set<?> knownValues = stored.stream().map(TeamFields.Value::identity).collect(Collectors.toSet());
-        Stream<FieldError> ofValues = values.stream()
-                .filter(value -> !knownValues.contains(value.identity()))
-                .flatMap(value -> {
-                    List<String> reasons = allowances.stream()
-                            .flatMap(allow -> TeamFields.rejectionOf(value, allow, own.ports()::contains).stream())
-                            .toList();
-                    return reasons.size() < allowances.size()
-                            ? Stream.empty()
-                            : Stream.of(new FieldError(value.field(), reasons.getFirst() + REMEDY));
-                });
-        Set<?> knownDestinations = TeamFields.destinationsOf(stored).stream()
+        Set<String> foreign = foreignAddresses(access, view);
+        return findRejectedValue(values, stored, allowances, own)
+                .or(() -> findRejectedDestination(
+                        newDestinations(values, stored),
+                        address -> rejectionOf(address, allowances, foreign, own),
+                        hasForeignCredentials(declared, values, allowances)));
+    }
+
+    /** A value is rejected only if every grant rejects it. */
+    private static Optional<FieldError> findRejectedValue(
+            List<TeamFields.Value> values,
+            List<TeamFields.Value> stored,
+            List<Allowances> allowances,
+            OwnAddresses.Found own) {
+        Set<?> known = stored.stream().map(TeamFields.Value::identity).collect(Collectors.toSet());
+        for (TeamFields.Value value : values) {
+            List<String> reasons = allowances.stream()
+                    .flatMap(allow -> TeamFields.rejectionOf(value, allow, own.ports()::contains).stream())
+                    .toList();
+            if (!known.contains(value.identity()) && reasons.size() == allowances.size()) {
+                return Optional.of(new FieldError(value.field(), reasons.getFirst() + REMEDY));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<TeamFields.Destination> newDestinations(
+            List<TeamFields.Value> values, List<TeamFields.Value> stored) {
+        Set<?> known = TeamFields.destinationsOf(stored).stream()
                 .map(TeamFields.Destination::identity)
                 .collect(Collectors.toSet());
-        Set<String> foreign = foreignAddresses(access, view);
-        boolean hasForeignCredentials = secretFilesOf(declared).findAny().isPresent()
+        return TeamFields.destinationsOf(values).stream()
+                .filter(destination -> !known.contains(destination.identity()))
+                .toList();
+    }
+
+    private static Optional<FieldError> findRejectedDestination(
+            List<TeamFields.Destination> destinations,
+            Function<Endpoint, Optional<String>> rejection,
+            boolean hasForeignCredentials) {
+        for (TeamFields.Destination destination : destinations) {
+            Optional<String> message = destination
+                    .endpoint()
+                    .flatMap(address ->
+                            rejection.apply(address).map(reason -> "the address " + address + " " + reason + REMEDY));
+            if (message.isPresent() || hasForeignCredentials) {
+                return Optional.of(new FieldError(destination.field(), message.orElse(NEW_RECIPIENT)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether an administrator has given the cluster a secret file or a certificate that is not the team's. */
+    private static boolean hasForeignCredentials(
+            ClusterSpec declared, List<TeamFields.Value> values, List<Allowances> allowances) {
+        return secretFilesOf(declared).findAny().isPresent()
                 || values.stream()
                         .filter(value -> value.rule() == TeamRule.CLIENT_BUNDLE)
                         .anyMatch(bundle -> allowances.stream()
                                 .noneMatch(allow -> allow.clientBundles().contains(bundle.text())));
-        Stream<FieldError> ofDestinations = TeamFields.destinationsOf(values).stream()
-                .filter(destination -> !knownDestinations.contains(destination.identity()))
-                .flatMap(destination -> destination
-                        .endpoint()
-                        .flatMap(address -> rejectionOf(address, allowances, foreign, own)
-                                .map(reason -> "the address " + address + " " + reason + REMEDY))
-                        .or(() -> Optional.of(NEW_RECIPIENT).filter(_ -> hasForeignCredentials))
-                        .map(message -> new FieldError(destination.field(), message))
-                        .stream());
-        return Stream.concat(ofValues, ofDestinations).findFirst();
     }
 
     private static Optional<String> rejectionOf(

@@ -5,13 +5,18 @@ import static dev.holdfast.endtoend.TestNamespace.RELEASE;
 import static dev.holdfast.endtoend.TestNamespace.RESOURCES;
 import static dev.holdfast.endtoend.TestNamespace.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Upgrades a release from the previous version's chart and images under load, and rolls it back. */
+/** Upgrades a release from the previous version's chart and images under load, rolls it back, and upgrades it again. */
 @Tag("system")
 class HelmUpgradeIT {
 
@@ -65,5 +70,45 @@ class HelmUpgradeIT {
                 "rollback", () -> shell.run("helm rollback holdfast 1" + WAIT + " --wait-for-jobs --timeout 12m"));
         installation.awaitVersions(versions.previous(), versions.previous());
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
+
+        installation.underLoad(
+                "upgrade everything",
+                () -> assertThat(shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --timeout 12m"))
+                        .contains("upgrade with auth.revision=2 to revoke them"));
+        revokeSharedTokens(installation);
+    }
+
+    private void revokeSharedTokens(Installation installation) throws Throwable {
+        // The next token becomes the current one, so a rotation alone would leave it valid.
+        String ofServices = DigestUtils.sha256Hex("node-control:" + namespace.secret("auth", "service-token-next"));
+        String ofAgents = namespace.secret("auth", "agent-token");
+        Callable<List<String>> statuses = () -> List.of(
+                status(ofServices, "pg-db-0", ":9401/api/v1/agent/state"),
+                status(ofAgents, "failover", ":9301/api/v1/clusters/db/primary"));
+        assertThat(statuses.call()).containsOnly("200");
+        long epoch = installation.database().epoch();
+
+        installation.underLoad("revoke the shared tokens", () -> {
+            assertThat(namespace.shell().run("helm upgrade" + RELEASE + VALUES + WAIT + " --set auth.revision=2"))
+                    .doesNotContain("to revoke them");
+            await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(5)).until(statuses, List.of("401", "401")::equals);
+        });
+
+        assertThat(installation.database().epoch()).isEqualTo(epoch);
+        // The agent of a terminating primary asks for this switchover with its own token.
+        installation.underLoad("delete the primary", () -> {
+            String primary = installation.database().primaryNode();
+            namespace.kubectl("delete pod holdfast-pg-" + primary);
+            installation.database().awaitPrimaryReplaced(primary, TIMEOUT);
+        });
+    }
+
+    /** Sends a GET with the client certificate of failover-service, and returns the status. */
+    private String status(String token, String service, String portAndPath) throws Exception {
+        return namespace.kubectl(
+                ("exec deployment/holdfast-failover -- bash -c 'cd /etc/holdfast/tls; curl -sS -o /dev/null"
+                                + " -w %%{http_code} --cacert ca.crt --cert tls.crt --key tls.key -H \"Authorization: Bearer %s\""
+                                + " https://holdfast-%s.%s.svc%s'")
+                        .formatted(token, service, namespace.name(), portAndPath));
     }
 }

@@ -60,7 +60,8 @@ class ConfigurationReferenceTest {
             "boolean", "boolean",
             "Path", "path",
             "File", "path",
-            "URI", "URL");
+            "URI", "URL",
+            "Allowances", "object");
 
     private static final Map<String, String> UNITS =
             Map.of("millis", "ms", "seconds", "s", "minutes", "m", "hours", "h", "days", "d");
