@@ -50,18 +50,18 @@ class ConfigurationReferenceTest {
     private static final Pattern CONTAINER = Pattern.compile("(Optional|List|Set|Map)<(?:\\w+,)?(.+)>");
     private static final int MAX_LISTED_CONSTANTS = 12;
 
-    private static final Map<String, String> TYPE_NAMES = Map.of(
-            "Duration", "duration",
-            "DataSize", "size",
-            "int", "integer",
-            "long", "integer",
-            "Integer", "integer",
-            "double", "number",
-            "boolean", "boolean",
-            "Path", "path",
-            "File", "path",
-            "URI", "URL",
-            "Allowances", "object");
+    private static final Map<String, String> TYPE_NAMES = Map.ofEntries(
+            Map.entry("Duration", "duration"),
+            Map.entry("DataSize", "size"),
+            Map.entry("int", "integer"),
+            Map.entry("long", "integer"),
+            Map.entry("Integer", "integer"),
+            Map.entry("double", "number"),
+            Map.entry("boolean", "boolean"),
+            Map.entry("Path", "path"),
+            Map.entry("File", "path"),
+            Map.entry("URI", "URL"),
+            Map.entry("Allowances", "object"));
 
     private static final Map<String, String> UNITS =
             Map.of("millis", "ms", "seconds", "s", "minutes", "m", "hours", "h", "days", "d");
