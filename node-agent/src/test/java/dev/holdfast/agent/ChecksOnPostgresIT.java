@@ -3,6 +3,7 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.CommandAction;
@@ -37,6 +38,22 @@ class ChecksOnPostgresIT {
         CheckResponse response = agent.api().check(request(agent, sql, Optional.empty()));
         assertThat(response.result()).isEmpty();
         return response.failure().orElseThrow();
+    }
+
+    @Test
+    void onlyChecksUseTheSearchPathOfTheDatabase() throws Exception {
+        try (AgentUnderTest agent = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            agent.execute(1, 1, new CommandAction.Create());
+            agent.sql("CREATE DATABASE shop");
+            agent.sql("ALTER DATABASE shop SET search_path = sales");
+
+            assertThat(agent.bean(PostgresEngine.class).localServer().queryValue("SHOW search_path"))
+                    .contains("pg_catalog, pg_temp");
+            assertThat(agent.api()
+                            .check(request(agent, "SELECT current_setting('search_path')", Optional.empty()))
+                            .result())
+                    .contains("sales");
+        }
     }
 
     @Test

@@ -31,7 +31,8 @@ public final class ConsistencyCheckExecutor {
 
     /** With row_security off, a query fails if policies would hide rows, instead of missing them on both nodes. */
     private static final String RESTRICT_SESSION =
-            "SET LOCAL ROLE pg_read_all_data; SET LOCAL row_security = off; SET LOCAL timezone = 'UTC'";
+            "SET LOCAL ROLE pg_read_all_data; SET LOCAL row_security = off; SET LOCAL timezone = 'UTC';"
+                    + " SET LOCAL search_path TO DEFAULT";
 
     private final LocalServer local;
 

@@ -63,10 +63,11 @@ public final class PostgresClient implements AutoCloseable {
             + " -c idle_session_timeout=0 -c idle_in_transaction_session_timeout=0";
 
     /**
-     * The setting exists since PostgreSQL 17, and older servers would reject it as a startup option. The functions are
-     * qualified, because the owner of a database controls its search path.
+     * Keeps the superuser from calling functions that a user has put on the search path. {@code transaction_timeout} exists
+     * since PostgreSQL 17, and older servers would reject it as a startup option.
      */
-    private static final String DISABLE_TRANSACTION_TIMEOUT = """
+    private static final String CONFIGURE_SESSION = """
+            SET search_path = pg_catalog, pg_temp;
             SELECT pg_catalog.set_config('transaction_timeout', '0', false)
             WHERE pg_catalog.current_setting('transaction_timeout', true) IS NOT NULL""";
 
@@ -496,7 +497,7 @@ public final class PostgresClient implements AutoCloseable {
         Connection connection = logIn(url, properties);
         try (Statement statement = connection.createStatement()) {
             setReadTimeout(connection, readTimeout);
-            statement.execute(DISABLE_TRANSACTION_TIMEOUT);
+            statement.execute(CONFIGURE_SESSION);
             return connection;
         } catch (SQLException e) {
             connection.close();
