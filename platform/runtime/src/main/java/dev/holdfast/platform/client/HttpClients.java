@@ -106,7 +106,8 @@ public final class HttpClients {
             Peer peer = peerOf(agent.endpoint());
             return newClient(
                     api,
-                    newBuilder(credentials.urlOf(agent.endpoint()), timeout, peer, secrets),
+                    newBuilder(credentials.urlOf(agent.endpoint()), timeout, peer, secrets)
+                            .requestInterceptor(ResponseLimit.of(api)),
                     peer,
                     authentications.computeIfAbsent(
                             agent, _ -> new AgentAuthentication(agent, credentials, System::nanoTime)));
