@@ -15,6 +15,7 @@ import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.MirrorSettings;
 import dev.holdfast.model.traffic.Route;
@@ -63,7 +64,7 @@ public final class TeamLimits {
         if (!access.includes(declared.labels())) {
             throw access.denial("cluster " + id + " with the labels " + declared.labels());
         }
-        findViolation(access, view, declared, before, own).ifPresent(error -> deny(error.field(), error.message()));
+        findViolation(access, view, id, declared, before, own).ifPresent(error -> deny(error.field(), error.message()));
         List<Cluster> clusters = view.clusters();
         List<Cluster> foreign =
                 clusters.stream().filter(cluster -> !access.includes(cluster)).toList();
@@ -72,19 +73,43 @@ public final class TeamLimits {
                         Stream.concat(matchesOf(cluster.spec()).map(Match::host), dnsNamesOf(cluster.spec())))
                 .filter(host -> !host.equals(Route.ANY_HOST))
                 .toList();
-        Stream.concat(
-                        added(declared, before, TeamLimits::matchesOf).map(Match::host),
-                        added(declared, before, TeamLimits::dnsNamesOf))
-                .forEach(host -> {
-                    denyIf(host.equals(Route.ANY_HOST), "routes", "must each name a host");
-                    denyIf(
-                            foreignHosts.stream().anyMatch(other -> overlap(host, other)),
-                            "routes",
-                            "the host name " + host + " belongs to another team" + REMEDY);
-                });
-        added(declared, before, TeamLimits::dnsNamesOf)
-                .forEach(name ->
-                        denyIf(own.names().contains(name), "publish.dns", name + " belongs to Holdfast" + REMEDY));
+        added(declared, before, TeamLimits::matchesOf).map(Match::host).forEach(host -> {
+            denyIf(host.equals(Route.ANY_HOST), "routes", "must each name a host");
+            denyIf(
+                    foreignHosts.stream().anyMatch(other -> overlap(host, other)),
+                    "routes",
+                    "the host name " + host + " belongs to another team" + REMEDY);
+        });
+        // Publication replaces whatever has the same name, including the records of hosts and other services.
+        denyIf(
+                added(declared, before, spec -> spec.publish().stream())
+                        .findAny()
+                        .isPresent(),
+                "publish",
+                "only an administrator of all clusters can add or change it");
+        denyIf(
+                added(declared, before, TeamLimits::mirrorOf).findAny().isPresent()
+                        && secretFilesOf(declared).findAny().isPresent(),
+                "mirror.cluster",
+                NEW_RECIPIENT);
+        // The validators would name the other cluster.
+        added(declared, before, TeamLimits::listenersOf)
+                .forEach(port -> denyIf(
+                        foreign.stream()
+                                .flatMap(cluster -> listenersOf(cluster.spec()))
+                                .anyMatch(port::equals),
+                        "listeners",
+                        "the port " + port + " belongs to another team" + REMEDY));
+        denyIf(
+                view
+                        .nodes(declared.nodes().stream()
+                                .flatMap(node -> node.id().stream())
+                                .toList())
+                        .stream()
+                        .anyMatch(node -> foreign.stream()
+                                .anyMatch(cluster -> cluster.id().equals(node.cluster()))),
+                "nodes",
+                "a node's ID belongs to another team; choose another");
         checkRepositories(foreign, declared, before);
         added(declared, before, TeamLimits::referencesOf)
                 .forEach(other -> denyIf(
@@ -98,14 +123,7 @@ public final class TeamLimits {
                                 .anyMatch(id::equals),
                 "id",
                 "is still used by another team" + REMEDY);
-        added(declared, before, TeamLimits::namespaceOf)
-                .forEach(namespace -> denyIf(
-                        foreign.stream()
-                                        .flatMap(cluster -> namespaceOf(cluster.spec()))
-                                        .anyMatch(namespace::equals)
-                                || own.names().stream().anyMatch(name -> name.contains("." + namespace + ".svc")),
-                        "publish.kubernetes.namespace",
-                        "belongs to another team or to Holdfast" + REMEDY));
+
         checkSecretFiles(declared, before);
     }
 
@@ -117,20 +135,21 @@ public final class TeamLimits {
     public static void checkNode(
             ClusterSelection access,
             StateView view,
-            ClusterSpec cluster,
+            Cluster cluster,
             NodeSpec declared,
             Optional<NodeSpec> before,
             OwnAddresses.Found own) {
-        ClusterSpec after = cluster.withIdAndNodes(Optional.empty(), List.of(declared));
+        ClusterSpec after = cluster.spec().withIdAndNodes(Optional.empty(), List.of(declared));
         ClusterSpec known =
-                cluster.withIdAndNodes(Optional.empty(), before.stream().toList());
-        findViolation(access, view, after, Optional.of(known), own)
+                cluster.spec().withIdAndNodes(Optional.empty(), before.stream().toList());
+        findViolation(access, view, cluster.id(), after, Optional.of(known), own)
                 .ifPresent(error -> deny(error.field().replace("nodes[0].", ""), error.message()));
     }
 
     private static Optional<FieldError> findViolation(
             ClusterSelection access,
             StateView view,
+            ClusterId id,
             ClusterSpec declared,
             Optional<ClusterSpec> before,
             OwnAddresses.Found own) {
@@ -145,7 +164,8 @@ public final class TeamLimits {
                 .or(() -> findRejectedDestination(
                         newDestinations(values, stored),
                         address -> rejectionOf(address, allowances, foreign, own),
-                        hasForeignCredentials(declared, values, allowances)));
+                        Stream.concat(Stream.of(declared), mirroredTo(view, id))
+                                .anyMatch(spec -> hasForeignCredentials(spec, allowances))));
     }
 
     /** A value is rejected only if every grant rejects it. */
@@ -192,11 +212,17 @@ public final class TeamLimits {
         return Optional.empty();
     }
 
+    /** Returns the clusters whose requests, with the headers that their routes add, also reach this one. */
+    private static Stream<ClusterSpec> mirroredTo(StateView view, ClusterId id) {
+        return view.clusters().stream()
+                .map(Cluster::spec)
+                .filter(spec -> mirrorOf(spec).anyMatch(id::equals));
+    }
+
     /** Returns whether an administrator has given the cluster a secret file or a certificate that is not the team's. */
-    private static boolean hasForeignCredentials(
-            ClusterSpec declared, List<TeamFields.Value> values, List<Allowances> allowances) {
+    private static boolean hasForeignCredentials(ClusterSpec declared, List<Allowances> allowances) {
         return secretFilesOf(declared).findAny().isPresent()
-                || values.stream()
+                || TeamFields.valuesOf(declared).stream()
                         .filter(value -> value.rule() == TeamRule.CLIENT_BUNDLE)
                         .anyMatch(bundle -> allowances.stream()
                                 .noneMatch(allow -> allow.clientBundles().contains(bundle.text())));
@@ -332,17 +358,19 @@ public final class TeamLimits {
 
     /** Returns the target of the mirror, and the dependencies of the health check. */
     private static Stream<ClusterId> referencesOf(ClusterSpec spec) {
-        return Stream.concat(
-                spec
-                        .as(RoutedClusterSpec.class)
-                        .flatMap(RoutedClusterSpec::mirror)
-                        .map(MirrorSettings::cluster)
-                        .stream(),
-                spec.check().dependsOn().stream());
+        return Stream.concat(mirrorOf(spec), spec.check().dependsOn().stream());
     }
 
-    private static Stream<String> namespaceOf(ClusterSpec spec) {
-        return spec.publish().flatMap(Publication::kubernetes).map(Publication.Kubernetes::namespace).stream();
+    private static Stream<ClusterId> mirrorOf(ClusterSpec spec) {
+        return spec
+                .as(RoutedClusterSpec.class)
+                .flatMap(RoutedClusterSpec::mirror)
+                .map(MirrorSettings::cluster)
+                .stream();
+    }
+
+    private static Stream<Integer> listenersOf(ClusterSpec spec) {
+        return spec.as(PostgresClusterSpec.class).stream().flatMap(postgres -> postgres.listeners().ports().stream());
     }
 
     private static boolean overlap(String one, String other) {

@@ -183,8 +183,10 @@ class TokensController {
 
     private static StoredToken require(StateView view, String id) {
         return view.resource(StoredToken.TYPE, id)
-                .orElseThrow(() -> new ProblemException(
-                        ProblemCode.NOT_FOUND,
-                        "Token " + id + " does not exist; GET /api/v1/tokens lists all tokens."));
+                .orElseThrow(
+                        () -> new ProblemException(
+                                ProblemCode.NOT_FOUND,
+                                "Token " + id
+                                        + " is not a stored token. To revoke a configured one, replace its hash in the configuration."));
     }
 }

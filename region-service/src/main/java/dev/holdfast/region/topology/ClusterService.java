@@ -42,6 +42,7 @@ import dev.holdfast.region.status.AppliedConditions;
 import dev.holdfast.region.status.CurrentHealth;
 import dev.holdfast.region.status.TopologyStatus;
 import dev.holdfast.region.store.Workloads;
+import dev.holdfast.region.team.IdHistory;
 import dev.holdfast.region.team.OwnAddresses;
 import dev.holdfast.region.team.TeamLimits;
 import java.util.ArrayList;
@@ -134,6 +135,8 @@ final class ClusterService {
             Optional<ClusterSpec> stored = before.map(snapshot -> toDeclaration(snapshot.cluster(), snapshot.nodes()));
             TeamLimits.checkCluster(access.selection(), change, id, declared, stored, submitted.own());
         }
+        IdHistory history = IdHistory.of(change, id);
+        List<String> takeover = history.check(access.selection(), declared);
         Set<NodeId> dynamicNodes =
                 dynamicNodeIds(change, id, before.map(ClusterSnapshot::nodes).orElse(List.of()));
         ClusterValidator.check(
@@ -151,8 +154,7 @@ final class ClusterService {
         rejectDynamicNodes(dynamicNodes, declared, violations);
         violations.throwIfAny();
         ClusterChangePlan plan = ClusterChangePlan.of(id, declared, before, dynamicNodes);
-        Map<String, Object> overridden =
-                before.map(snapshot -> checkRemovals(snapshot, plan, overrides)).orElse(Map.of());
+        Map<String, Object> overridden = checkOverrides(id, before, plan, takeover, overrides);
         if (!plan.isNoOp()) {
             Map<String, Object> details = new LinkedHashMap<>(describer.eventDetails(id, plan));
             details.putAll(overridden);
@@ -161,6 +163,7 @@ final class ClusterService {
                     .about(id)
                     .with(details));
             applyPlan(change, id, plan, existing.map(Cluster::version).orElse(Revision.NONE));
+            history.recordChange(change, access.selection(), declared);
         }
         Cluster stored = require(change, id);
         return ResourceResponses.createdOrUpdated(existing, toView(change, stored), stored.version());
@@ -171,15 +174,21 @@ final class ClusterService {
      *
      * @throws ProblemException if the plan needs an override that the request lacks
      */
-    private static Map<String, Object> checkRemovals(
-            ClusterSnapshot before, ClusterChangePlan plan, Overrides overrides) {
-        List<Outage> outages = ClusterRemovals.outages(before, plan);
-        List<String> losses = ClusterRemovals.backupLosses(before, plan.settings());
+    private static Map<String, Object> checkOverrides(
+            ClusterId id,
+            Optional<ClusterSnapshot> before,
+            ClusterChangePlan plan,
+            List<String> takeover,
+            Overrides overrides) {
+        List<Outage> outages =
+                before.map(snapshot -> ClusterRemovals.outages(snapshot, plan)).orElse(List.of());
+        List<String> losses = new ArrayList<>(takeover);
+        before.ifPresent(snapshot -> losses.addAll(ClusterRemovals.backupLosses(snapshot, plan.settings())));
         Violations violations = new Violations();
         if (overrides.forceReason().isEmpty()) {
             outages.forEach(outage -> outage.reject(violations));
         }
-        overrides.confirmation().check(before.cluster().id(), losses, violations);
+        overrides.confirmation().check(id, losses, violations);
         violations.throwIfAny();
 
         Map<String, Object> details = new LinkedHashMap<>();
@@ -243,6 +252,7 @@ final class ClusterService {
                         .about(id)
                         .with(Map.of("removed", TopologyChangeDescriber.abbreviatedIds(nodes))));
         change.delete(id);
+        IdHistory.of(change, id).recordDeletion(change, cluster);
         // A cluster that is declared under the same ID later must not receive the clients of an upgraded one.
         for (ClusterPrimary upgraded : change.primaries()) {
             if (upgraded.redirect().map(ListenerRedirect::to).equals(Optional.of(id))) {

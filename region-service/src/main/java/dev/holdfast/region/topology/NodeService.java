@@ -39,6 +39,7 @@ import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.status.CurrentHealth;
 import dev.holdfast.region.status.TopologyStatus;
+import dev.holdfast.region.team.IdHistory;
 import dev.holdfast.region.team.OwnAddresses;
 import dev.holdfast.region.team.TeamLimits;
 import java.util.LinkedHashMap;
@@ -129,7 +130,7 @@ final class NodeService {
         if (access.isLimited() && cluster.isPresent()) {
             violations.throwIfAny();
             Optional<NodeSpec> stored = existing.map(NodeMapper::toDeclaration);
-            TeamLimits.checkNode(access.selection(), change, cluster.get().spec(), declared, stored, own);
+            TeamLimits.checkNode(access.selection(), change, cluster.get(), declared, stored, own);
         }
         if (cluster.isEmpty() && declared.cluster().isPresent()) {
             violations.add("cluster", "cluster " + declared.cluster().get() + " is not declared; declare it first");
@@ -164,6 +165,8 @@ final class NodeService {
                 .about(desired.cluster(), id)
                 .with(details));
         change.put(cluster.get());
+        IdHistory.of(change, desired.cluster())
+                .recordChange(change, access.selection(), cluster.get().spec());
         Node stored = existing.isEmpty() ? change.put(desired) : replace(change, existing.get(), desired);
         return toResponse(change, existing, stored);
     }

@@ -51,6 +51,7 @@ import dev.holdfast.region.deployment.model.Scale;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.safety.SafetyRule;
 import dev.holdfast.region.safety.SafetyRuleId;
+import dev.holdfast.region.team.IdHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,7 @@ class RegionResourcesTest {
                 SCALE,
                 RegionResources.INSTANCE,
                 POD_SET,
+                IdHistory.TYPE,
                 RegionResources.FORCED_RESTART)) {
             StoredFormat.verify(type.kind(), type.javaType());
         }

@@ -45,8 +45,9 @@ class TeamLimitsTest {
                 services,
                 new TeamSettings(List.of(URI.create("https://10.1.0.10:9000"))),
                 "jdbc:postgresql://10.1.0.8:5433,10.1.0.9/holdfast?sslmode=require");
-        ClusterSpec other =
-                parse("other", "backup: {repository: {s3: {endpoint: 'https://s3.example', bucket: taken}}}");
+        ClusterSpec other = parse(
+                "other",
+                "listeners: {readWrite: 7000}, backup: {repository: {s3: {endpoint: 'https://s3.example', bucket: taken}}}");
         when(view.clusters()).thenReturn(List.of(new Cluster(new ClusterId("other"), other, Revision.NONE)));
     }
 
@@ -80,6 +81,12 @@ class TeamLimitsTest {
             nodes[0].address        | nodes: [{address: '10.1.0.9:5432'}]
             nodes[0].agent          | nodes: [{address: 'a:1', agent: 'localhost:9101'}]
             nodes[0].address        | nodes: [{address: '127.0.0.2:9101'}]
+            nodes[0].address        | nodes: [{address: 'localhost.:9101'}]
+            nodes[0].address        | nodes: [{address: 'a.localhost:9101'}]
+            nodes[0].address        | nodes: [{address: 'localhost:8080'}]
+            nodes[0].address        | nodes: [{address: '10.1.0.7:2379'}]
+            listeners               | listeners: {readWrite: 7000}
+            publish                 | publish: {dns: {zone: example.org, nodes: sso.example.org}}
             check.port              | nodes: [{address: '10.1.0.8:1'}], check: {port: 5433}
             failover.hooks[0].url   | failover: {hooks: [{name: a, url: 'http://[::1]:9101/'}]}
             failover.hooks[0].url   | failover: {hooks: [{name: a, url: 'http://10.1.0.10:9000/{node}'}]}
@@ -144,8 +151,29 @@ class TeamLimitsTest {
                 .contains("failover.hooks[0].url");
     }
 
+    @Test
+    void mirrorsNoSecretFileToANewRecipient() {
+        String routes =
+                "{labels: {team: shop}, routes: [{host: a.example, filters: ['SetRequestHeader=Key, secret-file:shared']}]";
+        ClusterSpec stored = HoldfastJson.yamlMapper().readValue(routes + "}", ClusterSpec.class);
+        ClusterSpec mirroring =
+                HoldfastJson.yamlMapper().readValue(routes + ", mirror: {cluster: shop}}", ClusterSpec.class);
+        ClusterSpec sink = HoldfastJson.yamlMapper()
+                .readValue("{labels: {team: shop}, nodes: [{address: 'a:1'}]}", ClusterSpec.class);
+
+        assertThat(deniedField(Allowances.DEFAULT, mirroring, Optional.of(stored)))
+                .contains("mirror.cluster");
+        assertThat(deniedField(Allowances.DEFAULT, sink, Optional.empty())).isEmpty();
+        when(view.clusters()).thenReturn(List.of(new Cluster(new ClusterId("source"), mirroring, Revision.NONE)));
+        assertThat(deniedField(Allowances.DEFAULT, sink, Optional.of(sink.withIdAndNodes(Optional.empty(), List.of()))))
+                .contains("nodes[0].address");
+    }
+
     private Optional<String> deniedField(Allowances allow, String fields, Optional<ClusterSpec> stored) {
-        ClusterSpec declared = parse("shop", fields);
+        return deniedField(allow, parse("shop", fields), stored);
+    }
+
+    private Optional<String> deniedField(Allowances allow, ClusterSpec declared, Optional<ClusterSpec> stored) {
         ClusterSelection access =
                 new ClusterSelection(false, List.of(new Grant(Scope.ADMIN, Map.of("team", "shop"), allow)));
         try {

@@ -30,7 +30,11 @@ public record Allowances(
 
     /** @throws IllegalArgumentException if an item is malformed */
     public Allowances {
-        networks = require("networks", networks, Allowances::isNetwork, "CIDR ranges or lowercase host names");
+        networks = require(
+                "networks",
+                networks,
+                Allowances::isNetwork,
+                "CIDR ranges, such as 10.1.2.3/32, or lowercase host names");
         ports = require("ports", ports, Allowances::isPortRange, "ports or ranges such as 6000-6099");
         directories = require("directories", directories, path -> path.startsWith("/"), "absolute paths");
         clientBundles = require("clientBundles", clientBundles, name -> !name.isBlank(), "names");

@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
@@ -268,7 +269,7 @@ class TeamAccessIT {
             403 | clusters/new    | {"labels": {"team": "data"}, "check": {"authorization": "secret-file:other"}}
             403 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "n", "region": "local", "zone": "a", "address": "NODE"}]}
             403 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "n", "region": "local", "zone": "a", "address": "AS_IPV6"}]}
-            409 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "node-1", "region": "local", "zone": "a", "address": "a:1"}]}
+            403 | clusters/new    | {"labels": {"team": "data"}, "nodes": [{"id": "node-1", "region": "local", "zone": "a", "address": "a:1"}]}
             403 | clusters/new    | {"labels": {"team": "data"}, "check": {"dependsOn": ["sample"]}}
             422 | clusters/holdfast-store | {"labels": {"team": "data"}}
             403 | clusters/new    | {"labels": {"team": "data"}, "tls": {"clientBundle": "client-other"}}
@@ -306,7 +307,7 @@ class TeamAccessIT {
                                 cluster.formatted("\"listeners\": " + stored.path("listeners")),
                                 web)
                         .body())
-                .contains("already used by cluster");
+                .contains("belongs to another team");
         assertThat(send(
                                 "PUT",
                                 "clusters/new?dryRun=true",
@@ -325,6 +326,34 @@ class TeamAccessIT {
         assertThat(send("POST", "restores?dryRun=true", "{\"cluster\": \"sample\", \"source\": \"db\"}", web)
                         .status())
                 .isEqualTo(403);
+    }
+
+    @Test
+    void theIdOfADatabaseStaysWithItsTeamUntilAnAdministratorConfirms() throws Exception {
+        String cluster = """
+                {"type": "POSTGRESQL", "labels": {"team": "%s"}, "failover": {"onStandbyLoss": "DEGRADE"}, "nodes": [
+                  {"id": "orders-1", "region": "local", "zone": "a", "address": "127.0.0.1:1", "agent": "127.0.0.1:2"}]}""";
+        String path = "/api/v1/clusters/orders";
+        assertThat(send("PUT", "clusters/orders", cluster.formatted("web"), web).status())
+                .isEqualTo(201);
+        assertThatThrownBy(() -> control.put(path, cluster.formatted("data"))).hasMessageContaining("{team=web}");
+        control.delete(path + "?confirm=orders");
+
+        assertThat(send("PUT", "clusters/orders", cluster.formatted("data"), data)
+                        .body())
+                .contains("used by another team");
+        assertThatThrownBy(() -> control.put(path, cluster.formatted("data"))).hasMessageContaining("rotated twice");
+        assertThat(send("PUT", "clusters/orders?dryRun=true", cluster.formatted("web"), web)
+                        .status())
+                .isEqualTo(201);
+        control.put(path + "?confirm=orders", cluster.formatted("data"));
+        control.delete(path + "?confirm=orders");
+
+        assertThat(send("PUT", "clusters/orders", cluster.formatted("web"), web).status())
+                .isEqualTo(403);
+        assertThat(send("PUT", "clusters/orders?dryRun=true", cluster.formatted("data"), data)
+                        .status())
+                .isEqualTo(201);
     }
 
     @Test

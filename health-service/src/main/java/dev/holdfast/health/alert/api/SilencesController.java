@@ -63,6 +63,9 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Alerts")
 class SilencesController {
 
+    /** Keeps one team from using up the limit of all. */
+    private static final int MAX_OF_TEAM = 100;
+
     private static final String JSON = MediaType.APPLICATION_JSON_VALUE;
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "silence-not-found", "No such silence");
     private static final ProblemType TOO_MANY =
@@ -163,10 +166,18 @@ class SilencesController {
             if (!access.filter(change).test(Signal.clusterOf(body.labels()))) {
                 throw access.selection().denial("a silence without one of them as labels.cluster");
             }
-            if (active(change).size() >= Page.MAX_LIMIT) {
+            Predicate<Optional<ClusterId>> own = access.filter(change);
+            int limit = access.isLimited() ? MAX_OF_TEAM : Page.MAX_LIMIT;
+            List<Silence> active = active(change);
+            if (active.size() >= Page.MAX_LIMIT
+                    || active.stream()
+                                    .filter(other -> own.test(Signal.clusterOf(other.labels())))
+                                    .count()
+                            >= limit) {
                 throw new ProblemException(
                         TOO_MANY,
-                        "At most " + Page.MAX_LIMIT + " silences can be active. Replace some with a broader one.");
+                        "At most " + Page.MAX_LIMIT + " silences can be active, and " + MAX_OF_TEAM
+                                + " of one team. Replace some with a broader one.");
             }
             Instant start = startOf(body, change.now());
             Silence silence = new Silence(
