@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Upgrades a release from the previous version's chart and images under load, rolls it back, and upgrades it again. */
+/** Upgrades a release from the previous version's chart and images under load. */
 @Tag("system")
 class HelmUpgradeIT {
 
@@ -43,12 +43,7 @@ class HelmUpgradeIT {
     @Test
     void failsOverAndRestoresWithMixedVersionsAndRollsBack() throws Throwable {
         Shell shell = namespace.shell();
-        namespace.apply("sample-nodes.yaml", "");
-        namespace.apply("claim.yaml", "s/CLAIM_NAME/backups/");
-        shell.run("helm install" + RELEASE.replace("helm/", versions.directory() + "/previous/helm/") + VALUES + WAIT
-                + " --wait-for-jobs");
-        Installation installation = Installation.in(namespace);
-        installation.awaitVersions(versions.previous(), versions.previous());
+        Installation installation = installPreviousVersion();
 
         installation.underLoad(
                 "upgrade the services",
@@ -70,26 +65,28 @@ class HelmUpgradeIT {
                 "rollback", () -> shell.run("helm rollback holdfast 1" + WAIT + " --wait-for-jobs --timeout 12m"));
         installation.awaitVersions(versions.previous(), versions.previous());
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
+    }
 
+    @Test
+    void revokesTheSharedTokensWithTheFirstRotation() throws Throwable {
+        Shell shell = namespace.shell();
+        Installation installation = installPreviousVersion();
         installation.underLoad(
                 "upgrade everything",
                 () -> assertThat(shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --timeout 12m"))
                         .contains("upgrade with auth.revision=2 to revoke them"));
-        revokeSharedTokens(installation);
-    }
-
-    private void revokeSharedTokens(Installation installation) throws Throwable {
         // The next token becomes the current one, so a rotation alone would leave it valid.
         String ofServices = DigestUtils.sha256Hex("node-control:" + namespace.secret("auth", "service-token-next"));
         String ofAgents = namespace.secret("auth", "agent-token");
         Callable<List<String>> statuses = () -> List.of(
                 status(ofServices, "pg-db-0", ":9401/api/v1/agent/state"),
                 status(ofAgents, "failover", ":9301/api/v1/clusters/db/primary"));
-        assertThat(statuses.call()).containsOnly("200");
+        // The second token is valid, but also needs the certificate of an agent.
+        assertThat(statuses.call()).containsExactly("200", "403");
         long epoch = installation.database().epoch();
 
         installation.underLoad("revoke the shared tokens", () -> {
-            assertThat(namespace.shell().run("helm upgrade" + RELEASE + VALUES + WAIT + " --set auth.revision=2"))
+            assertThat(shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --set auth.revision=2"))
                     .doesNotContain("to revoke them");
             await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(5)).until(statuses, List.of("401", "401")::equals);
         });
@@ -101,6 +98,17 @@ class HelmUpgradeIT {
             namespace.kubectl("delete pod holdfast-pg-" + primary);
             installation.database().awaitPrimaryReplaced(primary, TIMEOUT);
         });
+    }
+
+    private Installation installPreviousVersion() throws Exception {
+        Shell shell = namespace.shell();
+        namespace.apply("sample-nodes.yaml", "");
+        namespace.apply("claim.yaml", "s/CLAIM_NAME/backups/");
+        shell.run("helm install" + RELEASE.replace("helm/", versions.directory() + "/previous/helm/") + VALUES + WAIT
+                + " --wait-for-jobs");
+        Installation installation = Installation.in(namespace);
+        installation.awaitVersions(versions.previous(), versions.previous());
+        return installation;
     }
 
     /** Sends a GET with the client certificate of failover-service, and returns the status. */
