@@ -72,7 +72,6 @@
     <uplot.version>1.6.30</uplot.version>
 
     <archunit.version>1.5.0</archunit.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <grpc-java.version>1.85.1</grpc-java.version>
     <jackson-databind-nullable.version>0.2.13</jackson-databind-nullable.version>
     <playwright.version>1.62.0</playwright.version>
@@ -246,12 +245,6 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

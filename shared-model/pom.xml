@@ -48,10 +48,6 @@
       <artifactId>archunit-junit5</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>test-support</artifactId>
       <type>test-jar</type>

@@ -93,10 +93,6 @@
       <artifactId>embedded-postgres-binaries-${postgres.platform}</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,9 @@
 package dev.holdfast.failover.maintenance;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.topology.AdminState;
@@ -10,9 +14,6 @@ import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 
 /**
  * Runs rolling restarts while nodes, services, the gateway and reconcilers fail and recover at random.
@@ -25,12 +26,10 @@ class OperationInvariantsTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-    @Property(tries = 60)
-    void maintainsInvariantsUnderRandomFaults(
-            @ForAll long seed,
-            @ForAll @IntRange(min = 2, max = 6) int nodes,
-            @ForAll @IntRange(min = 1, max = 2) int maxUnavailable) {
-        Random random = new Random(seed);
+    @SeededTest(seeds = 60)
+    void maintainsInvariantsUnderRandomFaults(Generator random) {
+        int nodes = random.between(2, 6);
+        int maxUnavailable = random.between(1, 2);
         SimulatedCluster simulation = new SimulatedCluster(nodes, 2, random.nextInt(4) > 0);
         simulation.hookDelay = Duration.ofSeconds(random.nextInt(10));
         OperationId id = simulation.start(OperationSpecs.rollingRestart(Math.min(maxUnavailable, nodes - 1)));

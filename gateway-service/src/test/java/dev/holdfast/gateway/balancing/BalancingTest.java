@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.balancing;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.ejection.EjectedNodes;
@@ -19,17 +23,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class BalancingTest {
 
-    @Property(tries = 200)
-    void roundRobinMatchesWeightsInEveryRound(
-            @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = 9) Integer> weights) {
+    @SeededTest(seeds = 200)
+    void roundRobinMatchesWeightsInEveryRound(Generator random) {
+        List<Integer> weights = random.listOf(1, 8, () -> random.between(1, 9));
         List<Target> targets = targets(weights);
         WeightedRoundRobin policy = new WeightedRoundRobin(targets, null);
         int round = weights.stream().mapToInt(Integer::intValue).sum();
@@ -43,9 +43,9 @@ class BalancingTest {
         }
     }
 
-    @Property(tries = 200)
-    void roundRobinSpreadsPicksEvenly(
-            @ForAll @Size(min = 2, max = 8) List<@IntRange(min = 1, max = 9) Integer> weights) {
+    @SeededTest(seeds = 200)
+    void roundRobinSpreadsPicksEvenly(Generator random) {
+        List<Integer> weights = random.listOf(2, 8, () -> random.between(1, 9));
         List<Target> targets = targets(weights);
         WeightedRoundRobin policy = new WeightedRoundRobin(targets, null);
         double sum = weights.stream().mapToInt(Integer::intValue).sum();
@@ -87,9 +87,10 @@ class BalancingTest {
         assertThat(before.pick(7, any -> false)).isNull();
     }
 
-    @Property(tries = 500)
-    void consistentHashBoundsLoadOfHotKey(
-            @ForAll long key, @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = 9) Integer> weights) {
+    @SeededTest(seeds = 500)
+    void consistentHashBoundsLoadOfHotKey(Generator random) {
+        long key = random.anyLong();
+        List<Integer> weights = random.listOf(1, 8, () -> random.between(1, 9));
         List<Target> targets = targets(weights);
         Map<NodeId, Integer> outstanding = new HashMap<>();
         ConsistentHash policy = new ConsistentHash(
@@ -105,11 +106,11 @@ class BalancingTest {
         }
     }
 
-    @Property(tries = 500)
-    void panicsExactlyBelowTheThreshold(
-            @ForAll @IntRange(max = 10) int size,
-            @ForAll @IntRange(max = 10) int healthy,
-            @ForAll @IntRange(max = 100) int threshold) {
+    @SeededTest(seeds = 500)
+    void panicsExactlyBelowTheThreshold(Generator random) {
+        int size = random.between(0, 10);
+        int healthy = random.between(0, 10);
+        int threshold = random.between(0, 100);
         RoutedCluster cluster = TestClusters.cluster(
                 TestClusters.settings(
                         new Balancing(BalancingPolicy.WEIGHTED_ROUND_ROBIN, Optional.empty(), threshold),

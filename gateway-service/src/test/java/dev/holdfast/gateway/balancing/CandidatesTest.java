@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.balancing;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -13,9 +17,6 @@ import dev.holdfast.model.topology.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,11 +40,11 @@ class CandidatesTest {
                 .containsExactly(tuple(1, 1.0), tuple(2, 0.0));
     }
 
-    @Property(tries = 500)
-    void sharesSumToOneAndFillTiersInOrder(
-            @ForAll @IntRange(max = 10) int first,
-            @ForAll @IntRange(max = 10) int second,
-            @ForAll @IntRange(max = 10) int third) {
+    @SeededTest(seeds = 500)
+    void sharesSumToOneAndFillTiersInOrder(Generator random) {
+        int first = random.between(0, 10);
+        int second = random.between(0, 10);
+        int third = random.between(0, 10);
         Candidates candidates = candidates(new int[] {first, second, third}, new int[] {10, 10, 10});
         if (candidates.panic()) {
             assertThat((first + second + third) * 1.4).isLessThan(10);

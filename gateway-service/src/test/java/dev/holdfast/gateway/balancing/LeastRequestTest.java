@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.balancing;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -16,9 +20,6 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 /** Uses a simulation with a fake clock and known node latencies. */
@@ -54,11 +55,11 @@ class LeastRequestTest {
                 .isEqualTo(targets.getLast());
     }
 
-    @Property(tries = 50)
-    void nodeWithTenfoldLatencyGetsSmallShare(
-            @ForAll long seed,
-            @ForAll @IntRange(min = 2, max = 8) int size,
-            @ForAll @IntRange(min = 10, max = 2000) int rate) {
+    @SeededTest(seeds = 50)
+    void nodeWithTenfoldLatencyGetsSmallShare(Generator random) {
+        long seed = random.nextLong();
+        int size = random.between(2, 8);
+        int rate = random.between(10, 2000);
         Simulation simulation = new Simulation(seed, size, rate);
         simulation.latencies[0] = 100 * MILLI;
         simulation.send(5_000);
@@ -66,9 +67,10 @@ class LeastRequestTest {
         assertThat(simulation.requestsTo(0)).isLessThan(5_000 / size / 5);
     }
 
-    @Property(tries = 50)
-    void slowNodeLosesTrafficAndRegainsItAfterRecovery(
-            @ForAll long seed, @ForAll @IntRange(min = 3, max = 8) int size) {
+    @SeededTest(seeds = 50)
+    void slowNodeLosesTrafficAndRegainsItAfterRecovery(Generator random) {
+        long seed = random.nextLong();
+        int size = random.between(3, 8);
         Simulation simulation = new Simulation(seed, size, 500);
         simulation.send(2_000);
         int share = simulation.requestsTo(0);
@@ -87,8 +89,10 @@ class LeastRequestTest {
         assertThat((double) simulation.requestsTo(0) - before).isCloseTo(2_000.0 / size, within(600.0 / size));
     }
 
-    @Property(tries = 50)
-    void doesNotFloodNewNodeBeforeFirstResponse(@ForAll long seed, @ForAll @IntRange(min = 3, max = 8) int size) {
+    @SeededTest(seeds = 50)
+    void doesNotFloodNewNodeBeforeFirstResponse(Generator random) {
+        long seed = random.nextLong();
+        int size = random.between(3, 8);
         Simulation simulation = new Simulation(seed, size, 1000);
         simulation.seedLatencies(1);
         simulation.latencies[0] = 3_000 * MILLI; // The node has just started and is still JIT compiling.

@@ -1,12 +1,13 @@
 package dev.holdfast.gateway.balancing;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.concurrent.TimeUnit;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
 class PeakEwmaLatencyTest {
@@ -20,9 +21,10 @@ class PeakEwmaLatencyTest {
     }
 
     /** A monotonic clock can start at any value, including a negative one. */
-    @Property(tries = 300)
-    void risesImmediatelyAndDecaysOverTime(
-            @ForAll long start, @ForAll @LongRange(min = 1_000, max = 1_000_000_000) long quick) {
+    @SeededTest(seeds = 300)
+    void risesImmediatelyAndDecaysOverTime(Generator random) {
+        long start = random.anyLong();
+        long quick = random.between(1_000L, 1_000_000_000L);
         PeakEwmaLatency latency = new PeakEwmaLatency();
         latency.record(quick, start);
         latency.record(10 * quick, start + SECOND);

@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.balancing;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -10,16 +14,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 
 class ZoneAwareRoutingTest {
 
-    @Property(tries = 1000)
-    void distributesByCapacityWithMinimalCrossZoneTraffic(
-            @ForAll @Size(min = 1, max = 6) List<@IntRange(min = 1, max = 1000) Integer> weights) {
+    @SeededTest
+    void distributesByCapacityWithMinimalCrossZoneTraffic(Generator random) {
+        List<Integer> weights = random.listOf(1, 6, () -> random.between(1, 1000));
         Map<Locality, Double> capacity = new LinkedHashMap<>();
         for (int i = 0; i < weights.size(); i++) {
             capacity.put(new Locality(new RegionId("r"), new ZoneId("z" + i)), (double) weights.get(i));

@@ -1,11 +1,13 @@
 package dev.holdfast.gateway.cache;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class CacheControlTest {
@@ -36,8 +38,9 @@ class CacheControlTest {
                 .hasValueSatisfying(time -> assertThat(time).isGreaterThan(Duration.ofDays(365)));
     }
 
-    @Property(tries = 500)
-    void arbitraryInputDoesNotHideEarlierDirective(@ForAll String junk) {
+    @SeededTest(seeds = 500)
+    void arbitraryInputDoesNotHideEarlierDirective(Generator random) {
+        String junk = random.text(Character.MAX_VALUE);
         CacheControl control = CacheControl.of(List.of("no-store," + junk));
         assertThat(control.has("no-store")).isTrue();
         control.directives().keySet().forEach(control::durationOf);

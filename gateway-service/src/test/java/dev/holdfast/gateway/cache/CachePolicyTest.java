@@ -1,5 +1,11 @@
 package dev.holdfast.gateway.cache;
 
+import java.util.LinkedHashSet;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.cache.Freshness.Usability;
@@ -7,12 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,26 +145,15 @@ class CachePolicyTest {
         assertThat(updated.headerNames()).containsExactlyInAnyOrder("ETag", "Content-Length", "Cache-Control");
     }
 
-    @Provide
-    static Arbitrary<String> controls() {
-        return Arbitraries.of(
-                        "public",
-                        "private",
-                        "no-store",
-                        "no-cache",
-                        "must-revalidate",
-                        "max-age=0",
-                        "max-age=60",
-                        "s-maxage=30",
-                        "stale-if-error=90",
-                        "stale-while-revalidate=90")
-                .list()
-                .uniqueElements()
-                .map(directives -> String.join(", ", directives));
+    private static String controls(Generator random) {
+        List<String> directives = List.of("public", "private", "no-store", "no-cache", "must-revalidate", "max-age=0", "max-age=60", "s-maxage=30", "stale-if-error=90", "stale-while-revalidate=90");
+        return String.join(", ", new LinkedHashSet<>(random.listOf(0, directives.size(), () -> random.oneOf(directives))));
     }
 
-    @Property
-    void neverSkipsRequiredRevalidation(@ForAll("controls") String control, @ForAll @IntRange(max = 200) int age) {
+    @SeededTest
+    void neverSkipsRequiredRevalidation(Generator random) {
+        String control = controls(random);
+        int age = random.between(0, 200);
         Optional<Freshness> freshness = freshness(control);
         if (control.contains("private") || control.contains("no-store")) {
             assertThat(freshness).isEmpty();
@@ -182,8 +171,10 @@ class CachePolicyTest {
     }
 
     /** An exception would fail a request whose response has already arrived. */
-    @Property(tries = 300)
-    void handlesArbitraryResponseHeaders(@ForAll String text, @ForAll long number) {
+    @SeededTest(seeds = 300)
+    void handlesArbitraryResponseHeaders(Generator random) {
+        String text = random.text(Character.MAX_VALUE);
+        long number = random.anyLong();
         for (String value : List.of(text, Long.toString(number), "public, max-age=" + number)) {
             HttpHeaders response = headers("Cache-Control", "public, " + value, "ETag", value, "Age", value);
             List.of("Date", "Expires", "Last-Modified", "Vary", "Content-Encoding", "Connection")
@@ -202,8 +193,10 @@ class CachePolicyTest {
                 .containsExactly("x-a", "accept");
     }
 
-    @Property
-    void usabilityNeverImprovesWithAge(@ForAll("controls") String control, @ForAll @IntRange(max = 9999) int age) {
+    @SeededTest
+    void usabilityNeverImprovesWithAge(Generator random) {
+        String control = controls(random);
+        int age = random.between(0, 9999);
         freshness(control)
                 .ifPresent(cached -> assertThat(cached.usability(Duration.ofSeconds(age + 1), CacheControl.NONE, HOUR))
                         .isGreaterThanOrEqualTo(cached.usability(Duration.ofSeconds(age), CacheControl.NONE, HOUR)));

@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.ejection;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.RoutingState;
@@ -26,9 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -350,11 +351,11 @@ class OutlierDetectorTest {
                 new Revision(1), List.of(), Map.of(new ClusterId("c"), TestClusters.members(settings, nodes, health))));
     }
 
-    @Property(tries = 300)
-    void staysWithinTheCapAndLeavesOneNode(
-            @ForAll @IntRange(min = 1, max = 12) int size,
-            @ForAll @IntRange(max = 12) int healthy,
-            @ForAll @IntRange(max = 100) int cap) {
+    @SeededTest(seeds = 300)
+    void staysWithinTheCapAndLeavesOneNode(Generator random) {
+        int size = random.between(1, 12);
+        int healthy = random.between(0, 12);
+        int cap = random.between(0, 100);
         RoutedCluster cluster = cluster(
                 size,
                 Math.min(size, healthy),
@@ -371,8 +372,9 @@ class OutlierDetectorTest {
         }
     }
 
-    @Property(tries = 300)
-    void neverEjectsForLongerThanTheMaximum(@ForAll @IntRange(max = 1000) int earlier) {
+    @SeededTest(seeds = 300)
+    void neverEjectsForLongerThanTheMaximum(Generator random) {
+        int earlier = random.between(0, 1000);
         assertThat(EjectionDecider.decide(
                         Ejection.DEFAULT,
                         new EjectionDecider.Input(FIVE_CONSECUTIVE_FAILURES, earlier, 4, 0, 3, false)))

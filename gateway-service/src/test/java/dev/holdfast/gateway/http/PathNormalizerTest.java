@@ -1,15 +1,14 @@
 package dev.holdfast.gateway.http;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.http.PathSettings.EncodedSlashes;
 import java.util.List;
 import java.util.Objects;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,8 +39,9 @@ class PathNormalizerTest {
                 .isEqualTo(normalized);
     }
 
-    @Property(tries = 2000)
-    void leavesNoDotSegmentsInAnyEncoding(@ForAll("paths") String path) {
+    @SeededTest(seeds = 2000)
+    void leavesNoDotSegmentsInAnyEncoding(Generator random) {
+        String path = paths(random);
         String normalized = PATHS.normalize(path);
         if (normalized != null) {
             assertThat(PATHS.normalize(normalized)).isEqualTo(normalized);
@@ -54,12 +54,9 @@ class PathNormalizerTest {
         }
     }
 
-    @Provide
-    Arbitrary<String> paths() {
-        return Arbitraries.of("/", "/", ".", "..", "%2e", "%2E", "%2f", "%5C", ";", "%3b", "a", "%61", "%25")
-                .list()
-                .ofMaxSize(10)
-                .map(parts -> "/" + String.join("", parts));
+    private static String paths(Generator random) {
+        List<String> parts = List.of("/", "/", ".", "..", "%2e", "%2E", "%2f", "%5C", ";", "%3b", "a", "%61", "%25");
+        return "/" + String.join("", random.listOf(0, 10, () -> random.oneOf(parts)));
     }
 
     @Test

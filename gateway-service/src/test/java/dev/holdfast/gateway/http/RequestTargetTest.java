@@ -1,12 +1,13 @@
 package dev.holdfast.gateway.http;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.net.URI;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.CharRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,8 +42,9 @@ class RequestTargetTest {
         assertThat(RequestTarget.percentEncode(uri)).isSameAs(uri);
     }
 
-    @Property(tries = 2000)
-    void producesValidUriFromAnyInput(@ForAll @CharRange(from = '\u0000', to = '\u00ff') String received) {
+    @SeededTest(seeds = 2000)
+    void producesValidUriFromAnyInput(Generator random) {
+        String received = random.text((char) 0xff);
         String encoded = RequestTarget.percentEncode("/" + received);
         assertThatCode(() -> new URI("http://host" + encoded)).doesNotThrowAnyException();
         assertThat(RequestTarget.percentEncode(encoded)).isEqualTo(encoded);

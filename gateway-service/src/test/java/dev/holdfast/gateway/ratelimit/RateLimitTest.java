@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.ratelimit;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.ClusterId;
@@ -13,10 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class RateLimitTest {
@@ -46,11 +46,11 @@ class RateLimitTest {
         assertThat(bucket.tryAcquire(nanos.get() + wait)).isPositive();
     }
 
-    @Property(tries = 300)
-    void neverExceedsBurstPlusRateInAnyInterval(
-            @ForAll @IntRange(min = 1, max = 50) int requests,
-            @ForAll @IntRange(min = 1, max = 50) int burst,
-            @ForAll @Size(max = 200) List<@IntRange(max = 200) Integer> pauses) {
+    @SeededTest(seeds = 300)
+    void neverExceedsBurstPlusRateInAnyInterval(Generator random) {
+        int requests = random.between(1, 50);
+        int burst = random.between(1, 50);
+        List<Integer> pauses = random.listOf(0, 200, () -> random.between(0, 200));
         RateLimitBucket bucket = new RateLimitBucket(limit(requests, burst), 0);
         List<Long> allowed = new ArrayList<>();
         long now = 0;

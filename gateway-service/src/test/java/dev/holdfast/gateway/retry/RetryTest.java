@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.retry;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.traffic.Retries;
@@ -7,11 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class RetryTest {
@@ -48,8 +47,9 @@ class RetryTest {
         assertThat(budget.tryAcquire(retries(0, 3))).isTrue();
     }
 
-    @Property(tries = 300)
-    void neverExceedsBudgetInAnyWindow(@ForAll("steps") List<Integer> steps) {
+    @SeededTest(seeds = 300)
+    void neverExceedsBudgetInAnyWindow(Generator random) {
+        List<Integer> steps = steps(random);
         Retries rule = retries(20, 1);
         long requests = 0;
         long taken = 0;
@@ -65,9 +65,8 @@ class RetryTest {
         assertThat(taken).isLessThanOrEqualTo(requests * 20 / 100 + 10);
     }
 
-    @Provide
-    Arbitrary<List<Integer>> steps() {
-        return Arbitraries.integers().between(0, 1).list().ofMaxSize(300);
+    private static List<Integer> steps(Generator random) {
+        return random.listOf(0, 300, () -> random.between(0, 1));
     }
 
     @Test

@@ -1,5 +1,11 @@
 package dev.holdfast.gateway.routing;
 
+import java.util.function.Supplier;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.FeedCluster;
@@ -43,12 +49,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -350,9 +350,10 @@ class RoutingTableTest {
                 Map.of(clusterSnapshot.cluster().id(), clusterSnapshot)));
     }
 
-    @Property(tries = 300)
-    void matchesLinearSearchOverAllRoutes(
-            @ForAll("routes") List<Route> routes, @ForAll("routes") List<Route> requests) {
+    @SeededTest(seeds = 300)
+    void matchesLinearSearchOverAllRoutes(Generator random) {
+        List<Route> routes = routes(random);
+        List<Route> requests = routes(random);
         Map<String, List<Route>> clusters = new HashMap<>();
         for (int i = 0; i < routes.size(); i++) {
             clusters.put("c%03d".formatted(i), List.of(routes.get(i)));
@@ -391,17 +392,12 @@ class RoutingTableTest {
                 + (route.pathPrefix().equals("/") ? 0 : route.pathPrefix().length());
     }
 
-    @Provide
-    Arbitrary<List<Route>> routes() {
-        Arbitrary<String> labels = Arbitraries.of("a", "b", "c");
-        Arbitrary<String> names = labels.list().ofMinSize(1).ofMaxSize(3).map(parts -> String.join(".", parts));
-        Arbitrary<String> hosts = Arbitraries.oneOf(names, names.map(name -> "*." + name), Arbitraries.just("*"));
-        Arbitrary<String> paths = labels.list().ofMaxSize(3).map(parts -> "/" + String.join("/", parts));
-        return Combinators.combine(hosts, paths)
-                .as(Route::new)
-                .list()
-                .ofMaxSize(12)
-                .map(ArrayList::new);
+    private static List<Route> routes(Generator random) {
+        Supplier<String> label = () -> random.oneOf(List.of("a", "b", "c"));
+        return random.listOf(0, 12, () -> {
+            String name = String.join(".", random.listOf(1, 3, label));
+            return new Route(random.oneOf(List.of(name, "*." + name, "*")), "/" + String.join("/", random.listOf(0, 3, label)));
+        });
     }
 
     private static @Nullable String match(RoutingTable table, String host, String path) {

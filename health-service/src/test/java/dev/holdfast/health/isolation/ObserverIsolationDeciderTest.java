@@ -1,5 +1,11 @@
 package dev.holdfast.health.isolation;
 
+import org.junit.jupiter.api.Test;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.isolation.IsolationDecision.Connected;
@@ -10,10 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 
 class ObserverIsolationDeciderTest {
 
@@ -23,9 +25,10 @@ class ObserverIsolationDeciderTest {
 
     private static final Duration FAILING_SINCE = Duration.ofSeconds(98);
 
-    @Property
-    void isolatesOnlyWhenMoreThanHalfFailSuddenly(
-            @ForAll @IntRange(max = 20) int failing, @ForAll @IntRange(max = 20) int healthy) {
+    @SeededTest
+    void isolatesOnlyWhenMoreThanHalfFailSuddenly(Generator random) {
+        int failing = random.between(0, 20);
+        int healthy = random.between(0, 20);
         IsolationDecision decision = decide(false, true, nodes(failing, healthy, 0));
         boolean isolated = failing + healthy >= 3 && failing > healthy;
         assertThat(decision)
@@ -35,17 +38,19 @@ class ObserverIsolationDeciderTest {
                                 : new Connected(failing, failing + healthy));
     }
 
-    @Property
-    void rejoinsWhenAtMostHalfFail(@ForAll @IntRange(max = 20) int failing, @ForAll @IntRange(max = 20) int healthy) {
+    @SeededTest
+    void rejoinsWhenAtMostHalfFail(Generator random) {
+        int failing = random.between(0, 20);
+        int healthy = random.between(0, 20);
         assertThat(decide(true, false, nodes(failing, healthy, 0)) instanceof Connected)
                 .isEqualTo(failing <= healthy);
     }
 
-    @Property
-    void isNotConnectedWhileUncheckedNodesCouldChangeResult(
-            @ForAll @IntRange(max = 10) int failing,
-            @ForAll @IntRange(max = 10) int healthy,
-            @ForAll @IntRange(min = 1, max = 10) int unchecked) {
+    @SeededTest
+    void isNotConnectedWhileUncheckedNodesCouldChangeResult(Generator random) {
+        int failing = random.between(0, 10);
+        int healthy = random.between(0, 10);
+        int unchecked = random.between(1, 10);
         IsolationDecision decision = decide(false, true, nodes(failing, healthy, unchecked));
         if (decision instanceof Connected && failing + healthy + unchecked >= 3) {
             assertThat(failing + unchecked).isLessThanOrEqualTo(healthy);
@@ -55,13 +60,13 @@ class ObserverIsolationDeciderTest {
         }
     }
 
-    @Example
+    @Test
     void decidesOnCheckedNodesAfterTimeout() {
         assertThat(decide(false, false, nodes(3, 2, 6))).isInstanceOf(Isolated.class);
         assertThat(decide(false, false, nodes(2, 3, 6))).isInstanceOf(Connected.class);
     }
 
-    @Example
+    @Test
     void oldFailuresDoNotCauseIsolation() {
         List<NodeReachability> nodes = new ArrayList<>(nodes(1, 1, 0));
         for (int i = 0; i < 5; i++) {
@@ -70,13 +75,13 @@ class ObserverIsolationDeciderTest {
         assertThat(decide(false, true, nodes)).isInstanceOf(Connected.class);
     }
 
-    @Example
+    @Test
     void doesNotRejoinWithoutNewChecks() {
         assertThat(decide(true, false, nodes(0, 1, 2))).isInstanceOf(Isolated.class);
         assertThat(decide(true, false, List.of())).isInstanceOf(Connected.class);
     }
 
-    @Example
+    @Test
     void rejoinsWhenMostNodesFailPersistentlyAndOthersRespond() {
         List<NodeReachability> lost = lost(6, Duration.ofSeconds(69));
         assertThat(decide(true, false, with(lost, responding("fine", Duration.ofSeconds(60)))))
@@ -95,7 +100,7 @@ class ObserverIsolationDeciderTest {
                 .isInstanceOf(Isolated.class);
     }
 
-    @Example
+    @Test
     void doesNotRejoinWhileMostRemainingNodesFailIntermittently() {
         List<NodeReachability> nodes =
                 with(lost(6, Duration.ofSeconds(60)), responding("fine", Duration.ofSeconds(60)));

@@ -1,5 +1,11 @@
 package dev.holdfast.health.opinion;
 
+import org.junit.jupiter.api.Test;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.check.HealthCheck;
@@ -8,10 +14,6 @@ import dev.holdfast.model.health.ProbeOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 
 class OpinionRuleTest {
 
@@ -61,21 +63,22 @@ class OpinionRuleTest {
         }
     }
 
-    @Example
+    @Test
     void firstSuccessMarksNewNodeUp() {
         assertThat(new Checks().recordCheck(ProbeOutcome.SUCCESS).state.opinion())
                 .contains(Opinion.UP);
     }
 
-    @Example
+    @Test
     void newNodeIsDownAfterFallFailures() {
         Checks checks = new Checks().recordCheck(ProbeOutcome.REFUSED, 2);
         assertThat(checks.state.opinion()).isEmpty();
         assertThat(checks.recordCheck(ProbeOutcome.REFUSED).state.opinion()).contains(Opinion.DOWN);
     }
 
-    @Property
-    void fallConsecutiveFailuresAlwaysMarkNodeDown(@ForAll @Size(max = 200) List<Boolean> before) {
+    @SeededTest
+    void fallConsecutiveFailuresAlwaysMarkNodeDown(Generator random) {
+        List<Boolean> before = random.listOf(0, 200, random::nextBoolean);
         Checks checks = new Checks();
         before.forEach(success -> checks.recordCheck(success ? ProbeOutcome.SUCCESS : ProbeOutcome.TIMEOUT));
         Duration from = checks.now;
@@ -84,7 +87,7 @@ class OpinionRuleTest {
         assertThat(checks.now.minus(from)).isLessThanOrEqualTo(CHECK.interval().multipliedBy(CHECK.fall()));
     }
 
-    @Example
+    @Test
     void usesFastIntervalAfterFirstFailure() {
         HealthCheck check = HealthCheck.POSTGRESQL;
         Checks checks = new Checks(check).recordCheck(ProbeOutcome.SUCCESS, 2);
@@ -98,8 +101,9 @@ class OpinionRuleTest {
         assertThat(checks.succeedUntilUp()).isLessThan(check.interval().multipliedBy(2));
     }
 
-    @Property
-    void changesOpinionOnlyAfterRequiredStreak(@ForAll @Size(max = 300) List<Boolean> outcomes) {
+    @SeededTest
+    void changesOpinionOnlyAfterRequiredStreak(Generator random) {
+        List<Boolean> outcomes = random.listOf(0, 300, random::nextBoolean);
         Checks checks = new Checks();
         for (boolean success : outcomes) {
             NodeCheckState before = checks.state;
@@ -115,19 +119,19 @@ class OpinionRuleTest {
         }
     }
 
-    @Example
+    @Test
     void recoversAfterRiseIntervalsWithoutFlapping() {
         Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS, 100).recordCheck(ProbeOutcome.REFUSED, 10);
         assertThat(checks.succeedUntilUp()).isBetween(Duration.ofSeconds(2), Duration.ofMillis(3_100));
     }
 
-    @Example
+    @Test
     void failureSoonAfterStartupIsNotFlapping() {
         Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS, 2).recordCheck(ProbeOutcome.REFUSED, 3);
         assertThat(OpinionRule.recoveryTime(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(2));
     }
 
-    @Example
+    @Test
     void failureSoonAfterRecoveryDoublesRecoveryTime() {
         Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS, 100);
         Duration last = Duration.ZERO;
@@ -142,7 +146,7 @@ class OpinionRuleTest {
         assertThat(OpinionRule.recoveryTime(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(2));
     }
 
-    @Example
+    @Test
     void capsRecoveryTime() {
         Checks checks = new Checks();
         for (int i = 0; i < 50; i++) {
@@ -151,7 +155,7 @@ class OpinionRuleTest {
         assertThat(OpinionRule.recoveryTime(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(32));
     }
 
-    @Example
+    @Test
     void checksOnlyRecoveringNodeMoreOften() {
         Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS);
         assertThat(OpinionRule.nextInterval(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(1));
@@ -161,7 +165,7 @@ class OpinionRuleTest {
         assertThat(OpinionRule.nextInterval(checks.state, CHECK)).isEqualTo(Duration.ofMillis(125));
     }
 
-    @Example
+    @Test
     void longerRecoveryTakesNoMoreChecksUntilNormalRateIsReached() {
         Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS).recordCheck(ProbeOutcome.REFUSED, 3);
 
@@ -172,7 +176,7 @@ class OpinionRuleTest {
         }
     }
 
-    @Example
+    @Test
     void randomlyFailingNodeRarelyRecovers() {
         int totalTransitions = 0;
         for (int seed = 0; seed < 10_000; seed++) {
@@ -189,7 +193,7 @@ class OpinionRuleTest {
                 .isLessThanOrEqualTo(10_010);
     }
 
-    @Example
+    @Test
     void refusedConnectionRulesOutNetworkFailureForStreak() {
         Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS).recordCheck(ProbeOutcome.TIMEOUT);
         assertThat(checks.state.isPossiblyUnreachable()).isTrue();

@@ -1,5 +1,11 @@
 package dev.holdfast.health.verdict;
 
+import org.junit.jupiter.api.Test;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.HealthStatus;
@@ -19,13 +25,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 
 class VerdictDeciderTest {
 
@@ -60,17 +59,19 @@ class VerdictDeciderTest {
         }
     }
 
-    @Property
-    void equalSnapshotsGiveEqualDecisionsInAnyOrder(
-            @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
+    @SeededTest
+    void equalSnapshotsGiveEqualDecisionsInAnyOrder(Generator random) {
+        List<Voter> voters = voters(random);
+        Optional<NodeHealth> current = verdicts(random);
         List<Voter> shuffled = new ArrayList<>(voters);
         Collections.shuffle(shuffled, new Random(7));
         assertThat(decide(shuffled, current)).isEqualTo(decide(voters, current));
     }
 
-    @Property
-    void decidesOnlyWithAQuorumOfVotingObserversThatAgree(
-            @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
+    @SeededTest
+    void decidesOnlyWithAQuorumOfVotingObserversThatAgree(Generator random) {
+        List<Voter> voters = voters(random);
+        Optional<NodeHealth> current = verdicts(random);
         Optional<NodeHealth> change = decide(voters, current).change();
         long live = voters.stream().filter(Voter::live).count();
         long declared = voters.stream()
@@ -91,9 +92,10 @@ class VerdictDeciderTest {
         });
     }
 
-    @Property
-    void ignoresOpinionsOfDeadAndIsolatedObservers(
-            @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
+    @SeededTest
+    void ignoresOpinionsOfDeadAndIsolatedObservers(Generator random) {
+        List<Voter> voters = voters(random);
+        Optional<NodeHealth> current = verdicts(random);
         List<Voter> reversed = voters.stream()
                 .map(voter -> voter.votes()
                         ? voter
@@ -107,9 +109,10 @@ class VerdictDeciderTest {
         assertThat(decide(reversed, current)).isEqualTo(decide(voters, current));
     }
 
-    @Property
-    void retainsLastDecisionWhileUnknown(
-            @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
+    @SeededTest
+    void retainsLastDecisionWhileUnknown(Generator random) {
+        List<Voter> voters = voters(random);
+        Optional<NodeHealth> current = verdicts(random);
         Optional<NodeHealth> change = decide(voters, current).change();
         change.filter(health -> health.status() == HealthStatus.UNKNOWN).ifPresent(health -> {
             assertThat(health.decided()).isEqualTo(current.flatMap(NodeHealth::decided));
@@ -118,9 +121,10 @@ class VerdictDeciderTest {
         });
     }
 
-    @Property
-    void incrementsIncarnationOnlyOnUnhealthyVerdict(
-            @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
+    @SeededTest
+    void incrementsIncarnationOnlyOnUnhealthyVerdict(Generator random) {
+        List<Voter> voters = voters(random);
+        Optional<NodeHealth> current = verdicts(random);
         long before = current.map(NodeHealth::incarnation).orElse(0L);
         decide(voters, current)
                 .change()
@@ -128,8 +132,10 @@ class VerdictDeciderTest {
                         .isEqualTo(before + (health.status() == HealthStatus.UNHEALTHY ? 1 : 0)));
     }
 
-    @Property
-    void decisionIsIdempotent(@ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
+    @SeededTest
+    void decisionIsIdempotent(Generator random) {
+        List<Voter> voters = voters(random);
+        Optional<NodeHealth> current = verdicts(random);
         Optional<NodeHealth> change = decide(voters, current).change();
         Optional<NodeHealth> after = change.or(() -> current);
         assertThat(decide(voters, after).change()).isEmpty();
@@ -137,7 +143,7 @@ class VerdictDeciderTest {
                 .isEqualTo(current.map(NodeHealth::version).orElse(Revision.NONE)));
     }
 
-    @Example
+    @Test
     void requiresTwoOfThreeVotes() {
         List<Voter> split = List.of(voter(1, Opinion.DOWN), voter(2, Opinion.UP), voterWithoutOpinion(3));
         assertThat(decide(split, Optional.empty()).change()).isEmpty();
@@ -149,7 +155,7 @@ class VerdictDeciderTest {
                 .contains(HealthStatus.UNHEALTHY);
     }
 
-    @Example
+    @Test
     void hasNoQuorumWhenTwoOfThreeObserversAreLost() {
         List<Voter> alone = List.of(
                 voter(1, Opinion.DOWN),
@@ -164,7 +170,7 @@ class VerdictDeciderTest {
                 .isEqualTo("1 of 3 observers can vote, but quorum is 2; the last decision is retained");
     }
 
-    @Example
+    @Test
     void moreLiveObserversThanDeclaredRaiseTheQuorum() {
         List<Voter> undeclared = List.of(
                 new Voter(1, 1, true, false, Optional.of(Opinion.DOWN)),
@@ -176,7 +182,7 @@ class VerdictDeciderTest {
     }
 
     /** Each letter is one observer's opinion: u is UP, b is UP and degraded, and d is DOWN. */
-    @Example
+    @Test
     void majoritySetsAndClearsDegradedFlag() {
         NodeHealth good = verdictFor("uuu", Optional.empty());
         assertThat(good.degraded()).isFalse();
@@ -218,39 +224,20 @@ class VerdictDeciderTest {
                 .orElseThrow();
     }
 
-    @Provide
-    Arbitrary<List<Voter>> voters() {
-        Arbitrary<Voter> voter = Combinators.combine(
-                        Arbitraries.integers().between(1, 7),
-                        Arbitraries.of(1, 3, 5),
-                        Arbitraries.frequencyOf(
-                                net.jqwik.api.Tuple.of(4, Arbitraries.just(true)),
-                                net.jqwik.api.Tuple.of(1, Arbitraries.just(false))),
-                        Arbitraries.frequencyOf(
-                                net.jqwik.api.Tuple.of(1, Arbitraries.just(true)),
-                                net.jqwik.api.Tuple.of(4, Arbitraries.just(false))),
-                        Arbitraries.of(Opinion.class).optional(0.8))
-                .as(Voter::new);
-        return voter.list().ofMaxSize(7).uniqueElements(Voter::number);
+    private static List<Voter> voters(Generator random) {
+        List<Integer> numbers = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6, 7));
+        Collections.shuffle(numbers, random);
+        return numbers.subList(0, random.between(0, 7)).stream()
+                .map(number -> new Voter(number, random.oneOf(List.of(1, 3, 5)), random.withProbability(0.8), random.withProbability(0.2), random.optional(0.8, () -> random.oneOf(Opinion.class))))
+                .toList();
     }
 
-    @Provide
-    Arbitrary<Optional<NodeHealth>> verdicts() {
-        return Combinators.combine(
-                        Arbitraries.of(HealthStatus.class),
-                        Arbitraries.of(HealthStatus.HEALTHY, HealthStatus.UNHEALTHY)
-                                .optional(),
-                        Arbitraries.longs().between(0, 5))
-                .as((status, decided, incarnation) -> new NodeHealth(
-                        NODE,
-                        status,
-                        status == HealthStatus.UNKNOWN ? decided : Optional.of(status),
-                        incarnation,
-                        NOW.minusSeconds(9),
-                        "before",
-                        new Revision(3),
-                        false))
-                .optional();
+    private static Optional<NodeHealth> verdicts(Generator random) {
+        HealthStatus status = random.oneOf(HealthStatus.class);
+        Optional<HealthStatus> decided = status == HealthStatus.UNKNOWN
+                ? random.optional(0.95, () -> random.oneOf(List.of(HealthStatus.HEALTHY, HealthStatus.UNHEALTHY)))
+                : Optional.of(status);
+        return random.optional(0.95, () -> new NodeHealth(NODE, status, decided, random.between(0, 5), NOW.minusSeconds(9), "before", new Revision(3), false));
     }
 
     private static VerdictDecision decide(List<Voter> voters, Optional<NodeHealth> current) {

@@ -1,5 +1,11 @@
 package dev.holdfast.health.watch;
 
+import java.util.function.Supplier;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.dependency.DependencyStatus;
@@ -22,12 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 
 /** Property tests for one observer's opinion on a node whose cluster has a dependency. */
 class DependentNodeTest {
@@ -77,8 +77,9 @@ class DependentNodeTest {
         }
     }
 
-    @Property(tries = 500)
-    void marksNodeDownOnlyForItsOwnFailures(@ForAll("checkSequences") List<Check> checks) {
+    @SeededTest(seeds = 500)
+    void marksNodeDownOnlyForItsOwnFailures(Generator random) {
+        List<Check> checks = checkSequences(random);
         TestObserver node = new TestObserver();
         Optional<Opinion> before = Optional.empty();
         for (int i = 0; i < checks.size(); i++) {
@@ -92,9 +93,10 @@ class DependentNodeTest {
         }
     }
 
-    @Property(tries = 200)
-    void respondingNodeRecoversRegardlessOfDependency(
-            @ForAll("checkSequences") List<Check> checks, @ForAll boolean lost) {
+    @SeededTest(seeds = 200)
+    void respondingNodeRecoversRegardlessOfDependency(Generator random) {
+        List<Check> checks = checkSequences(random);
+        boolean lost = random.nextBoolean();
         TestObserver node = new TestObserver();
         checks.forEach(node::recordCheck);
         Optional<Opinion> opinion = Optional.empty();
@@ -104,8 +106,9 @@ class DependentNodeTest {
         assertThat(opinion).contains(Opinion.UP);
     }
 
-    @Property(tries = 200)
-    void marksFailingNodeDownAfterDependencyRecovers(@ForAll("checkSequences") List<Check> checks) {
+    @SeededTest(seeds = 200)
+    void marksFailingNodeDownAfterDependencyRecovers(Generator random) {
+        List<Check> checks = checkSequences(random);
         TestObserver node = new TestObserver();
         checks.forEach(node::recordCheck);
         Optional<Opinion> opinion = Optional.empty();
@@ -115,19 +118,11 @@ class DependentNodeTest {
         assertThat(opinion).contains(Opinion.DOWN);
     }
 
-    @Provide
-    Arbitrary<List<Check>> checkSequences() {
-        Arbitrary<ProbeOutcome> outcomes = Arbitraries.of(
-                ProbeOutcome.SUCCESS, ProbeOutcome.UNEXPECTED_RESPONSE, ProbeOutcome.TIMEOUT, ProbeOutcome.REFUSED);
+    private static List<Check> checkSequences(Generator random) {
+        List<ProbeOutcome> outcomes = List.of(ProbeOutcome.SUCCESS, ProbeOutcome.UNEXPECTED_RESPONSE, ProbeOutcome.TIMEOUT, ProbeOutcome.REFUSED);
         // Outcomes and dependency outages last for several checks, as they do in production.
-        Arbitrary<List<Check>> streaks = Combinators.combine(
-                        outcomes,
-                        Arbitraries.of(true, false),
-                        Arbitraries.integers().between(1, 12))
-                .as((outcome, lost, length) -> Collections.nCopies(length, new Check(outcome, lost)));
-        return streaks.list()
-                .ofMaxSize(12)
-                .map(parts -> parts.stream().flatMap(List::stream).toList());
+        Supplier<List<Check>> streak = () -> Collections.nCopies(random.between(1, 12), new Check(random.oneOf(outcomes), random.nextBoolean()));
+        return random.listOf(0, 12, streak).stream().flatMap(List::stream).toList();
     }
 
     private static final class NoOpListener implements OpinionListener {

@@ -1,5 +1,11 @@
 package dev.holdfast.region.safety;
 
+import java.util.stream.Collectors;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.StoreFixtures;
@@ -23,12 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class SafetyDeciderTest {
@@ -77,10 +77,10 @@ class SafetyDeciderTest {
         }
     }
 
-    @Property(tries = 500)
-    void acceptedChangesNeverViolateRules(
-            @ForAll("rules") List<SafetyRule> rules,
-            @ForAll("changes") List<Map<RoutingControlId, ControlState>> requests) {
+    @SeededTest(seeds = 500)
+    void acceptedChangesNeverViolateRules(Generator random) {
+        List<SafetyRule> rules = rules(random);
+        List<Map<RoutingControlId, ControlState>> requests = changes(random);
         ReferenceModel referenceModel = new ReferenceModel(Map.of(), Instant.EPOCH);
         for (Map<RoutingControlId, ControlState> desired : requests) {
             Map<RoutingControlId, ControlState> changed = referenceModel.changesIn(desired);
@@ -112,10 +112,10 @@ class SafetyDeciderTest {
                 .anyMatch(entry -> entry.equals(control) || entry.value().startsWith(control.value() + "/"));
     }
 
-    @Property(tries = 500)
-    void oneRegionStaysOnWhenAllRulesAreOverridden(
-            @ForAll("rules") List<SafetyRule> rules,
-            @ForAll("changes") List<Map<RoutingControlId, ControlState>> requests) {
+    @SeededTest(seeds = 500)
+    void oneRegionStaysOnWhenAllRulesAreOverridden(Generator random) {
+        List<SafetyRule> rules = rules(random);
+        List<Map<RoutingControlId, ControlState>> requests = changes(random);
         ReferenceModel referenceModel = new ReferenceModel(Map.of(), Instant.EPOCH);
         for (Map<RoutingControlId, ControlState> desired : requests) {
             Map<RoutingControlId, ControlState> changed = referenceModel.changesIn(desired);
@@ -187,29 +187,21 @@ class SafetyDeciderTest {
                 new Revision(1));
     }
 
-    @Provide
-    Arbitrary<List<SafetyRule>> rules() {
-        Arbitrary<Set<RoutingControlId>> controls =
-                Arbitraries.of(CONTROLS).set().ofMinSize(1).ofMaxSize(3);
-        Arbitrary<Optional<Integer>> atLeast =
-                Arbitraries.integers().between(1, 3).optional(0.6);
-        Arbitrary<Optional<ControlState>> masterSwitch =
-                Arbitraries.of(ControlState.class).optional(0.3);
-        Arbitrary<Duration> waitPeriod = Arbitraries.integers().between(0, 3).map(Duration::ofSeconds);
-        return Combinators.combine(controls, atLeast, masterSwitch, waitPeriod)
-                .as((entry, least, master, wait) -> new SafetyRule(
-                        new SafetyRuleId("rule"), List.copyOf(entry), least, master, wait, new Revision(1)))
-                .list()
-                .ofMaxSize(2)
-                .map(ArrayList::new);
+    private static List<SafetyRule> rules(Generator random) {
+        return random.listOf(0, 2, () -> new SafetyRule(
+                new SafetyRuleId("rule"),
+                controls(random).toList(),
+                random.optional(0.6, () -> random.between(1, 3)),
+                random.optional(0.3, () -> random.oneOf(ControlState.class)),
+                Duration.ofSeconds(random.between(0, 3)),
+                new Revision(1)));
     }
 
-    @Provide
-    Arbitrary<List<Map<RoutingControlId, ControlState>>> changes() {
-        return Arbitraries.maps(Arbitraries.of(CONTROLS), Arbitraries.of(ControlState.class))
-                .ofMinSize(1)
-                .ofMaxSize(3)
-                .list()
-                .ofMaxSize(20);
+    private static Stream<RoutingControlId> controls(Generator random) {
+        return random.listOf(1, 3, () -> random.oneOf(CONTROLS)).stream().distinct();
+    }
+
+    private static List<Map<RoutingControlId, ControlState>> changes(Generator random) {
+        return random.listOf(0, 20, () -> controls(random).collect(Collectors.toMap(control -> control, _ -> random.oneOf(ControlState.class))));
     }
 }

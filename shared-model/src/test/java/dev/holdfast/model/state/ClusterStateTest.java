@@ -1,5 +1,11 @@
 package dev.holdfast.model.state;
 
+import org.junit.jupiter.api.Test;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
@@ -30,11 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import tools.jackson.databind.json.JsonMapper;
 
 class ClusterStateTest {
@@ -89,7 +90,7 @@ class ClusterStateTest {
         return orders(nodes, List.of()).unavailable();
     }
 
-    @Example
+    @Test
     void clusterIsUnavailableWhenAllNodesAreOutOfService() {
         assertThat(isUnavailable("uuu")).isTrue();
         assertThat(isUnavailable("um")).isTrue();
@@ -98,7 +99,7 @@ class ClusterStateTest {
         assertThat(isUnavailable("")).isFalse();
     }
 
-    @Example
+    @Test
     void nodesInDisabledRegionAreUnavailableExceptPostgresPrimary() {
         assertThat(orders("hhUU", List.of()).withDisabledRegions(Set.of(EU)).unavailable())
                 .isTrue();
@@ -114,7 +115,7 @@ class ClusterStateTest {
                 .isFalse();
     }
 
-    @Example
+    @Test
     void clusterWithoutPrimaryIsUnavailableRegardlessOfStandbys() {
         assertThat(withPrimary("hhh", FailoverPhase.STEADY)).isFalse();
         assertThat(withPrimary("huu", FailoverPhase.STEADY)).isFalse();
@@ -139,9 +140,10 @@ class ClusterStateTest {
     }
 
     /** Each number encodes a dependency between two of eight clusters, from its first octal digit to its second. */
-    @Property(tries = 500)
-    void findsUnavailableTransitiveAndCyclicDependencies(
-            @ForAll @Size(max = 14) List<@IntRange(max = 63) Integer> edges, @ForAll @IntRange(max = 255) int lost) {
+    @SeededTest(seeds = 500)
+    void findsUnavailableTransitiveAndCyclicDependencies(Generator random) {
+        List<Integer> edges = random.listOf(0, 14, () -> random.between(0, 63));
+        int lost = random.between(0, 255);
         boolean[][] needs = new boolean[8][8];
         edges.forEach(edge -> needs[edge / 8][edge % 8] = true);
         Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();

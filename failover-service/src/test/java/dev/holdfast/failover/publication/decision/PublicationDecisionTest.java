@@ -1,5 +1,9 @@
 package dev.holdfast.failover.publication.decision;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.Revision;
@@ -9,9 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class PublicationDecisionTest {
@@ -63,12 +64,12 @@ class PublicationDecisionTest {
                 .isEqualTo(new PublicationDecision.Outdated(new PublishedVersion(3, 30)));
     }
 
-    @Property
-    void olderStateNeverReplacesNewerState(
-            @ForAll @IntRange(max = 5) int desiredEpoch,
-            @ForAll @IntRange(max = 5) int desiredRevision,
-            @ForAll @IntRange(max = 5) int publishedEpoch,
-            @ForAll @IntRange(max = 5) int publishedRevision) {
+    @SeededTest
+    void olderStateNeverReplacesNewerState(Generator random) {
+        int desiredEpoch = random.between(0, 5);
+        int desiredRevision = random.between(0, 5);
+        int publishedEpoch = random.between(0, 5);
+        int publishedRevision = random.between(0, 5);
         PublicationDecision decision = PublicationDecision.forDesired(
                 desired(desiredEpoch, desiredRevision), NEW, published(publishedEpoch, publishedRevision, OLD));
 

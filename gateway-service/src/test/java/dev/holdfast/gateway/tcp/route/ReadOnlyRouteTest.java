@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.tcp.route;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.FeedCluster;
@@ -18,9 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class ReadOnlyRouteTest {
@@ -178,14 +179,14 @@ class ReadOnlyRouteTest {
         assertThat(probedStandbys(cluster)).containsExactly("n4");
     }
 
-    @Property(tries = 300)
-    void offersOnlyServingStandbysWithinTheLag(
-            @ForAll @IntRange(min = 1, max = 4) int primary,
-            @ForAll @IntRange(max = 15) int healthy,
-            @ForAll @IntRange(max = 15) int enabled,
-            @ForAll @IntRange(max = 15) int within,
-            @ForAll @IntRange(max = 15) int pendingReinit,
-            @ForAll int turn) {
+    @SeededTest(seeds = 300)
+    void offersOnlyServingStandbysWithinTheLag(Generator random) {
+        int primary = random.between(1, 4);
+        int healthy = random.between(0, 15);
+        int enabled = random.between(0, 15);
+        int within = random.between(0, 15);
+        int pendingReinit = random.between(0, 15);
+        int turn = (int) random.anyLong();
         PostgresClusterBuilder cluster = cluster();
         Set<NodeId> withinLag = new HashSet<>();
         Set<String> pendingReinitNodes = new HashSet<>();

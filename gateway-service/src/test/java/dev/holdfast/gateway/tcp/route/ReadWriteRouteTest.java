@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.tcp.route;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.NodeId;
@@ -13,9 +17,6 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class ReadWriteRouteTest {
@@ -129,12 +130,12 @@ class ReadWriteRouteTest {
         assertThat(choice(route(cluster().primary(3, "n1")), ONE)).isEmpty();
     }
 
-    @Property(tries = 200)
-    void offersOnlyAConfirmedPrimaryThatIsNotBeingReplaced(
-            @ForAll FailoverPhase phase,
-            @ForAll boolean confirmed,
-            @ForAll @IntRange(min = 1, max = 3) int primary,
-            @ForAll @IntRange(min = 1, max = 9) int epoch) {
+    @SeededTest(seeds = 200)
+    void offersOnlyAConfirmedPrimaryThatIsNotBeingReplaced(Generator random) {
+        FailoverPhase phase = random.oneOf(FailoverPhase.class);
+        boolean confirmed = random.nextBoolean();
+        int primary = random.between(1, 3);
+        int epoch = random.between(1, 9);
         ReadWriteRoute route = route(cluster()
                 .primary(PostgresClusterBuilder.record(
                         new FencingToken(epoch, epoch), "n" + primary, phase, confirmed, Set.of())));

@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.tcp.route;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.PostgresPrimary;
@@ -8,10 +12,6 @@ import dev.holdfast.model.replication.FencingToken;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class TrackedPrimaryTest {
@@ -53,10 +53,10 @@ class TrackedPrimaryTest {
                 .contains(record(1, 1, "n2"));
     }
 
-    @Property(tries = 300)
-    void epochNeverDecreasesWhilePrimaryExists(
-            @ForAll @Size(min = 1, max = 20) List<@IntRange(min = 1, max = 6) Integer> epochs,
-            @ForAll @IntRange(max = 3) int steps) {
+    @SeededTest(seeds = 300)
+    void epochNeverDecreasesWhilePrimaryExists(Generator random) {
+        List<Integer> epochs = random.listOf(1, 20, () -> random.between(1, 6));
+        int steps = random.between(0, 3);
         TrackedPrimary tracked = TrackedPrimary.NONE;
         long highest = 0;
         for (int epoch : epochs) {

@@ -1,5 +1,11 @@
 package dev.holdfast.region.deployment.decision;
 
+import org.junit.jupiter.api.Tag;
+
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.RegionId;
@@ -18,9 +24,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -698,10 +701,9 @@ class DeploymentDeciderTest {
     }
 
     /** The simulation checks the invariants on every tick. */
-    @Property(tries = 300)
+    @SeededTest(seeds = 300)
     @Tag("system")
-    void maintainsAvailabilityUnderRandomFailuresAndActions(@ForAll long seed) {
-        Random random = new Random(seed);
+    void maintainsAvailabilityUnderRandomFailuresAndActions(Generator random) {
         Strategy.Type type = any(Strategy.Type.class, random);
         RolloutSimulation simulation = world(type, any(OnFailure.class, random));
         for (int i = 0; i < 400; i++) {

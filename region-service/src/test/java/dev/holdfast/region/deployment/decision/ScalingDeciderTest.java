@@ -1,5 +1,9 @@
 package dev.holdfast.region.deployment.decision;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.region.deployment.model.Scaling;
@@ -9,9 +13,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class ScalingDeciderTest {
@@ -128,9 +129,9 @@ class ScalingDeciderTest {
     }
 
     /** The load stays within 10% of the target, in either direction. */
-    @Property(tries = 100)
-    void ignoresLoadWithinTolerance(@ForAll @IntRange(min = 2, max = 20) int nodes, @ForAll long seed) {
-        Random random = new Random(seed);
+    @SeededTest(seeds = 100)
+    void ignoresLoadWithinTolerance(Generator random) {
+        int nodes = random.between(2, 20);
         Simulation simulation = new Simulation(RATE, nodes);
         simulation.run(1000, _ -> nodes * (90 + 20 * random.nextDouble()));
         assertThat(simulation.changes).isZero();

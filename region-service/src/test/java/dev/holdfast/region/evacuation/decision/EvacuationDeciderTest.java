@@ -1,5 +1,9 @@
 package dev.holdfast.region.evacuation.decision;
 
+import dev.holdfast.testing.SeededTest;
+
+import dev.holdfast.testing.Generator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.ClusterId;
@@ -23,8 +27,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class EvacuationDeciderTest {
@@ -331,9 +333,8 @@ class EvacuationDeciderTest {
     }
 
     /** The simulation checks the invariants on every tick. */
-    @Property(tries = 300)
-    void failbackCompletesAfterRandomFailuresAndActions(@ForAll long seed) {
-        Random random = new Random(seed);
+    @SeededTest(seeds = 300)
+    void failbackCompletesAfterRandomFailuresAndActions(Generator random) {
         Simulation simulation =
                 new Simulation(random.nextBoolean() ? Evacuation.Cause.MANUAL : Evacuation.Cause.FAILURE, plan());
         for (int i = 0; i < 500 && !simulation.evacuation.hasEnded(); i++) {
