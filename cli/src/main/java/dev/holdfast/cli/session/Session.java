@@ -122,7 +122,7 @@ public final class Session {
         return new ApiClient(
                 endpoint,
                 token,
-                sockets().filter(_ -> endpoint.server().startsWith("https:")).map(Supplier::get),
+                endpoint.server().startsWith("https:") ? sockets().map(Supplier::get) : Optional.empty(),
                 environment.newId());
     }
 
@@ -146,8 +146,10 @@ public final class Session {
 
     /** A login applies only to its own server, and only if no token or quickstart is named. */
     private Optional<ApiClient> connectWithLogin() {
-        return StoredLogin.in(environment)
-                .filter(_ -> quickstartDirectory == null && namedToken().isEmpty())
+        if (quickstartDirectory != null || namedToken().isPresent()) {
+return Optional.empty();
+}
+return StoredLogin.in(environment)
                 .flatMap(login -> login.server()
                         .filter(url -> namedServer().map(url::equals).orElse(true))
                         .map(url -> {

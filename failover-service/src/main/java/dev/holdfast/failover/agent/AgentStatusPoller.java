@@ -370,7 +370,7 @@ public final class AgentStatusPoller implements AutoCloseable {
                 streamAfter = now + STREAM_DELAY.toNanos();
             }
             Optional<RestClientException> error =
-                    failure.get().filter(_ -> closed.getCount() > 0 && !wasIdleRecently());
+                    closed.getCount() > 0 && !wasIdleRecently() ? failure.get() : Optional.empty();
             if (error.isPresent() && error.get() instanceof RestClientResponseException) {
                 // The agent refused the stream. If more than that is wrong, the next poll fails too.
                 streamAfter = now + AgentStreamApi.MAX_DURATION.toNanos();
@@ -441,8 +441,7 @@ public final class AgentStatusPoller implements AutoCloseable {
             Duration hold = beginPoll(requestedAt);
             long known = epoch.get();
             // Without a known state, the agent responds immediately.
-            Optional<PostgresState> state = Optional.ofNullable(latestReports.get(node))
-                    .filter(_ -> !refresh)
+            Optional<PostgresState> state = refresh ? Optional.empty() : Optional.ofNullable(latestReports.get(node))
                     .map(newest -> newest.report().state());
             try {
                 AgentReport report = requestState(known, state, hold);

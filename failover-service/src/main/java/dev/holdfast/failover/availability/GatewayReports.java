@@ -66,10 +66,10 @@ final class GatewayReports {
         }
 
         /** Returns the first second for which no counts are missing. A restarted gateway has lost the earlier ones. */
-        long completeFrom() {
+        long completeFrom() { if (!allResponded) { return Long.MAX_VALUE; }
             return reports.stream()
                     .mapToLong(report -> report.view().startedAt().getEpochSecond() + 1 - report.skew())
-                    .filter(_ -> allResponded)
+                    
                     .max()
                     .orElse(Long.MAX_VALUE);
         }

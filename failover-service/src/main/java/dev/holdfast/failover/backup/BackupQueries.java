@@ -197,10 +197,9 @@ public final class BackupQueries {
                         .flatMap(window -> window.correctedFor(stored.clockSkews()).stream())
                         .flatMap(window -> window.endingBy(now).stream())
                         .toList(),
-                planner.furthestPlan()
-                        .filter(_ -> planner.currentTimeline().isPresent())
+                planner.currentTimeline().isPresent() ? planner.furthestPlan()
                         .map(plan -> archivedUntil(plan, isWalReadable, stored.cluster()))
-                        .map(until -> until.isAfter(now.plus(ClockSkew.TOLERANCE)) ? now : until),
+                        .map(until -> until.isAfter(now.plus(ClockSkew.TOLERANCE)) ? now : until) : Optional.empty(),
                 stored.state().lastVerificationOf(stored.repository()),
                 problems);
     }
@@ -265,8 +264,10 @@ public final class BackupQueries {
 
     /** Only the primary can show that there has been no commit since the last archived one. */
     private Instant archivedUntil(RecoveryPlan plan, boolean isWalReadable, ClusterSnapshot cluster) {
-        return BackupOperations.primaryNode(cluster)
-                .filter(_ -> isWalReadable)
+        if (!isWalReadable) {
+return plan.archivedUntil();
+}
+return BackupOperations.primaryNode(cluster)
                 .flatMap(primary -> jobs.completeUntil(primary, plan.endLsn()))
                 .filter(plan.archivedUntil()::isBefore)
                 .orElse(plan.archivedUntil());

@@ -147,8 +147,7 @@ final class BackupRules implements OperationRules<StepCall> {
                         () -> location.isPresent()
                                 ? call.apply(cluster.orElseThrow(), location.get())
                                 : PolledStep.failed("The cluster or its repository was removed."))
-                .withCompensation(Optional.of(BackupOperations.step(CANCEL, Optional.empty()))
-                        .filter(_ -> step.state() != StepState.SUCCEEDED));
+                .withCompensation(step.state() != StepState.SUCCEEDED ? Optional.of(BackupOperations.step(CANCEL, Optional.empty())) : Optional.empty());
     }
 
     private Optional<StepResult> verify(OperationStep step, ClusterSnapshot snapshot, BackupLocation location) {
@@ -167,11 +166,12 @@ final class BackupRules implements OperationRules<StepCall> {
                 settings.parameters(),
                 BackupOperations.history(snapshot));
         JobStatus status = jobs.run(node.get(), jobId(step), location, action, JOB_TIMEOUT);
-        status.verification()
-                .filter(_ -> status.state() != JobStatus.State.CANCELED)
+        if (status.state() != JobStatus.State.CANCELED) {
+status.verification()
                 .map(report ->
                         target.replaysAllWal() && target.timeline().isEmpty() ? addIdleTime(report, snapshot) : report)
                 .ifPresent(report -> store.change(change -> storeReport(change, report, status.detail())));
+}
         return JobClient.toResult(node.get(), status);
     }
 

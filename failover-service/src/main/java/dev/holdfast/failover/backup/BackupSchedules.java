@@ -46,9 +46,7 @@ final class BackupSchedules implements Supplier<Map<String, OperationScheduler.S
     private static Map<String, OperationScheduler.Schedule> derive(ClusterState state) {
         Map<String, OperationScheduler.Schedule> schedules = new HashMap<>();
         for (ClusterSnapshot snapshot : state.clusters().values()) {
-            BackupOperations.location(snapshot.cluster())
-                    .filter(_ -> !snapshot.hibernates())
-                    .ifPresent(declared -> declared.all().forEach(location -> add(location, schedules)));
+            if (!snapshot.hibernates()) { BackupOperations.location(snapshot.cluster()).ifPresent(declared -> declared.all().forEach(location -> add(location, schedules))); }
         }
         return Map.copyOf(schedules);
     }

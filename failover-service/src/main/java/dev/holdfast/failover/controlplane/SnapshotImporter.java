@@ -153,9 +153,8 @@ final class SnapshotImporter {
             ClusterSpec settings = receiving.get(node.cluster());
             if (settings != null) {
                 // Incarnations restart at 0, and the node may have failed since a hook last synchronized it.
-                Optional<Long> synchronizedIn = node.synchronizedIn()
-                        .filter(_ -> settings.synchronization().isEmpty())
-                        .map(_ -> 0L);
+                Optional<Long> synchronizedIn = settings.synchronization().isEmpty() ? node.synchronizedIn()
+                        .map(_ -> 0L) : Optional.empty();
                 nodes.add(node.withSynchronizedIn(synchronizedIn).withVersion(Revision.NONE));
             }
         }

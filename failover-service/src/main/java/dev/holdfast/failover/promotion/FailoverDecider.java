@@ -227,8 +227,10 @@ public final class FailoverDecider {
     /** Reports that the guarantee has stopped or started to cover the loss of the primary's failure domain. */
     private static Optional<FailoverEvent> failureDomainEvent(FailoverConditions before, FailoverConditions after) {
         boolean degraded = after.degradedDomain().isPresent();
-        return after.primaryDomain()
-                .filter(_ -> degraded != before.degradedDomain().isPresent())
+        if (degraded == before.degradedDomain().isPresent()) {
+return Optional.empty();
+}
+return after.primaryDomain()
                 .map(site -> new FailoverEvent(
                         degraded ? EventType.DURABILITY_DEGRADED : EventType.DURABILITY_RESTORED,
                         degraded

@@ -235,7 +235,7 @@ final class FailoverReportBuilder {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(last.entry().message()).filter(_ -> state == State.ABORTED || state == State.CANCELLED),
+                state == State.ABORTED || state == State.CANCELLED ? Optional.of(last.entry().message()) : Optional.empty(),
                 all.stream().map(event -> event.revision().value()).toList());
     }
 

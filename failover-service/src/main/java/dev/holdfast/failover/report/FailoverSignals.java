@@ -47,9 +47,9 @@ public record FailoverSignals(
         List<Signal> signals = new ArrayList<>();
         // A cluster that is declared with a single node is not expected to have a standby.
         boolean isRedundant = snapshot.nodes().size() > 1;
-        signals.add(Signal.of(AlertType.FAILOVER_NOT_READY, cluster, notReady().filter(_ -> isRedundant)));
+        signals.add(Signal.of(AlertType.FAILOVER_NOT_READY, cluster, isRedundant ? notReady() : Optional.empty()));
         signals.add(Signal.of(
-                AlertType.DURABILITY_WEAKENED, cluster, weakenedDurability().filter(_ -> isRedundant)));
+                AlertType.DURABILITY_WEAKENED, cluster, isRedundant ? weakenedDurability() : Optional.empty()));
         signals.add(Signal.of(AlertType.REPLICATION_SLOT_LOST, cluster, lostSlots()));
         for (Node node : snapshot.nodes()) {
             NodeObservation report = reports.get(node.id());

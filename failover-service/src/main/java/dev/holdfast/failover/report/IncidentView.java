@@ -69,7 +69,7 @@ public record IncidentView(
                 incident.cluster(),
                 incident.ongoing() ? IncidentState.ONGOING : IncidentState.RESOLVED,
                 incident.startedAt(),
-                Optional.of(incident.until()).filter(_ -> !incident.ongoing()),
+                incident.ongoing() ? Optional.empty() : Optional.of(incident.until()),
                 incident.duration(),
                 incident.uncertainty(),
                 during.stream().findFirst().flatMap(report -> report.preparationBefore(incident)),

@@ -99,7 +99,7 @@ class IncidentsController {
         JournalFilter around = JournalFilter.ALL
                 .withCluster(cluster)
                 .withFrom(Optional.of(incident.startedAt().minus(CONTEXT)))
-                .withTo(Optional.of(incident.until().plus(CONTEXT)).filter(_ -> !incident.ongoing()));
+                .withTo(incident.ongoing() ? Optional.empty() : Optional.of(incident.until().plus(CONTEXT)));
         return IncidentView.of(
                 incident,
                 store.read(view -> view.cluster(incident.cluster()))

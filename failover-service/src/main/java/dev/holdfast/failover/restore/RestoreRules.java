@@ -116,7 +116,7 @@ final class RestoreRules implements OperationRules<StepCall> {
                                 "Suspending automatic failover.",
                                 CUTOVER_TIMEOUT,
                                 _ -> cutover().suspend())
-                        .withCompensation(undo(RESUME).filter(_ -> parameters.resumable() && !hasInstallStarted()));
+                        .withCompensation(parameters.resumable() && !hasInstallStarted() ? undo(RESUME) : Optional.empty());
             case RestoreOperations.FENCE ->
                 onNode(
                                 step,
@@ -202,11 +202,11 @@ final class RestoreRules implements OperationRules<StepCall> {
     /** Makes everything up to now recoverable. A restore must also work without this, when the primary is lost. */
     private PolledStep archiveWal(OperationStep step, Optional<ClusterSnapshot> owner) {
         Optional<RepositoryName> repository =
-                parameters.target().repository().filter(_ -> step.kind().equals(RestoreOperations.ARCHIVE_WAL));
+                step.kind().equals(RestoreOperations.ARCHIVE_WAL) ? parameters.target().repository() : Optional.empty();
         Optional<BackupLocation> location = owner.map(ClusterSnapshot::cluster)
                 .flatMap(BackupOperations::location)
                 .flatMap(declared -> declared.select(repository));
-        Optional<Node> primary = owner.flatMap(BackupOperations::primaryNode).filter(_ -> location.isPresent());
+        Optional<Node> primary = location.isPresent() ? owner.flatMap(BackupOperations::primaryNode) : Optional.empty();
         String skipReason = "No primary is archiving WAL.";
         return PolledStep.of(
                         graph,
@@ -227,7 +227,7 @@ final class RestoreRules implements OperationRules<StepCall> {
                                                         SHORT_TIMEOUT)))
                 .withOptional(true)
                 .withUnreachableLimit(SOURCE_UNREACHABLE_LIMIT)
-                .withSkipReason(Optional.of(skipReason).filter(_ -> primary.isEmpty()));
+                .withSkipReason(primary.isEmpty() ? Optional.of(skipReason) : Optional.empty());
     }
 
     private Optional<StepResult> recover(Node node) {
@@ -283,7 +283,10 @@ final class RestoreRules implements OperationRules<StepCall> {
 
     /** The restoring agent reads the system identifier of its own cluster itself. */
     private Optional<String> otherSourceIdentifier() {
-        return source.filter(_ -> !source.equals(cluster))
+        if (source.equals(cluster)) {
+return Optional.empty();
+}
+return source
                 .flatMap(other -> BackupOperations.primaryNode(other)
                         .filter(primary -> BackupOperations.isHealthy(other, primary)))
                 .flatMap(this::reportOf)

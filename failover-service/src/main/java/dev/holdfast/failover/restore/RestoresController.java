@@ -172,12 +172,8 @@ class RestoresController {
         requireAgents(request.pauses() ? List.of(input.node()) : input.nodes());
         Optional<AgentReport> source = input.sourcePrimary().flatMap(this::reportOf);
         Map<RepositoryName, ArchiveStatus> archives = new EnumMap<>(RepositoryName.class);
-        input.sourcePrimary()
-                .filter(_ -> source.isPresent())
-                .ifPresent(primary -> input.location()
-                        .candidates()
-                        .forEach(location -> archiveStatus(primary, request.sourceCluster(), location.name())
-                                .ifPresent(status -> archives.put(location.name(), status))));
+        if (source.isPresent()) { Node primary = input.sourcePrimary().orElseThrow();
+input.location().candidates().forEach(location -> archiveStatus(primary, request.sourceCluster(), location.name()).ifPresent(status -> archives.put(location.name(), status))); }
         if (archives.values().stream()
                 .anyMatch(status -> status.hasTablespaces().orElse(false))) {
             rejectTablespaces(request, dryRun);

@@ -71,10 +71,9 @@ final class UpgradeRules implements OperationRules<StepCall> {
                         .withChild(Optional.of(() ->
                                 BackupOperations.backUp(view, upgrade.target(), BackupType.FULL, Optional.empty())))
                         .withMaxAttempts(BACKUP_ATTEMPTS)
-                        .withSkipReason(Optional.of("Cluster " + subscriber + " declares no backups.")
-                                .filter(_ -> view.cluster(subscriber)
+                        .withSkipReason(view.cluster(subscriber)
                                         .flatMap(BackupOperations::location)
-                                        .isEmpty()));
+                                        .isEmpty() ? Optional.of("Cluster " + subscriber + " declares no backups.") : Optional.empty());
             case UpgradeSteps.COMPARE -> step(step, "Comparing the data.", () -> steps.compare(step));
             case UpgradeSteps.AWAIT_APPROVAL ->
                 step(step, invitation(), () -> steps.monitor(step)).withRequiresApproval(true);
@@ -94,9 +93,8 @@ final class UpgradeRules implements OperationRules<StepCall> {
                                 step,
                                 "Letting cluster " + subscriber + " follow cluster " + serving + ".",
                                 () -> steps.follow(step))
-                        .withSkipReason(Optional.of("Nothing has changed.")
-                                .filter(_ -> upgrade.attemptOf(step.dependsOn().getFirst())
-                                        .isEmpty()));
+                        .withSkipReason(upgrade.attemptOf(step.dependsOn().getFirst())
+                                        .isEmpty() ? Optional.of("Nothing has changed.") : Optional.empty());
             case UpgradeSteps.CLEAN_UP_SERVING -> cleanUp(step, serving, UpgradeTask.CLEAN_UP);
             // The target of a finished upgrade does not need the source, which may have been shut down.
             case UpgradeSteps.CLEAN_UP_SUBSCRIBER ->
@@ -116,7 +114,7 @@ final class UpgradeRules implements OperationRules<StepCall> {
         OperationStep previous =
                 graph.step(polled.step().dependsOn().getFirst()).orElseThrow();
         return polled.withSkipReason(
-                Optional.of(previous.detail()).filter(_ -> previous.state() != StepState.SUCCEEDED));
+                previous.state() != StepState.SUCCEEDED ? Optional.of(previous.detail()) : Optional.empty());
     }
 
     private PolledStep cleanUp(OperationStep step, ClusterId cluster, UpgradeTask task) {

@@ -60,7 +60,10 @@ public final class RegionLatencyMonitor implements AutoCloseable {
             return time.isPresent() && consecutiveFailures < UNREACHABLE_THRESHOLD;
         }
 
-        private RegionLatency withMeasurement(Optional<Duration> measured) {
+        /** Returns the time, or empty if no connection has succeeded recently. */
+public Optional<Duration> timeIfReachable() { return isReachable() ? time : Optional.empty(); }
+
+private RegionLatency withMeasurement(Optional<Duration> measured) {
             double nowLost = measured.isPresent() ? 0 : 1;
             return new RegionLatency(
                     measured.map(now -> time.map(before -> movingAverage(before, now))
@@ -128,7 +131,7 @@ public final class RegionLatencyMonitor implements AutoCloseable {
         latencies = Map.copyOf(measured);
         Map<RegionId, Duration> times = new HashMap<>();
         measured.forEach((region, latency) ->
-                latency.time().filter(_ -> latency.isReachable()).ifPresent(time -> times.put(region, time)));
+                latency.timeIfReachable().ifPresent(time -> times.put(region, time)));
         List<RegionId> before = nearest;
         nearest = RegionRanking.rerank(before, times);
         if (!nearest.equals(before)) {

@@ -30,9 +30,11 @@ final class VerificationMarks {
 
     /** Returns the position of the backup's recorded failure if a verification stopped before it, and so cannot clear it. */
     static Optional<Lsn> findUnreachedFailure(Backup backup, RecoveryTarget target, Optional<Lsn> reached) {
-        return backup.defect()
+        if (target.replaysAllWal() && target.timeline().isEmpty()) {
+return Optional.empty();
+}
+return backup.defect()
                 .flatMap(BackupDefect::position)
-                .filter(_ -> !target.replaysAllWal() || target.timeline().isPresent())
                 .filter(reached.orElse(Lsn.ZERO)::isBefore);
     }
 

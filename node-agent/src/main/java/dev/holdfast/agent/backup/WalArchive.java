@@ -203,7 +203,7 @@ final class WalArchive {
                 isEnabled(),
                 pending,
                 error.isPresent() ? error : findAlias(location),
-                Optional.of(Duration.ofSeconds(Long.parseLong(backlog[1]))).filter(_ -> pending > 0),
+                pending > 0 ? Optional.of(Duration.ofSeconds(Long.parseLong(backlog[1]))) : Optional.empty(),
                 Optional.of(local.dataDirectory().readControlFile().systemIdentifier()),
                 Optional.of(local.dataDirectory().hasTablespaces()));
     }

@@ -296,9 +296,8 @@ final class ReportBuilder {
             return new WalStatus(
                     promotable(record, server),
                     false,
-                    server.flushed()
-                            .filter(_ -> server.endKnown())
-                            .map(end -> new WalPosition(Math.toIntExact(server.timeline()), end)));
+                    server.endKnown() ? server.flushed()
+                            .map(end -> new WalPosition(Math.toIntExact(server.timeline()), end)) : Optional.empty());
         }
         Optional<WalPosition> end = isDown(state) ? bestEffort("end", engine::cleanShutdownPosition) : Optional.empty();
         return new WalStatus(Promotable.NO, end.isPresent(), end);

@@ -66,8 +66,7 @@ final class InstanceProcesses {
 
     /** Returns the members of the process group, and the descendants that have left it. */
     List<ProcessHandle> withDescendants() {
-        Stream<ProcessHandle> descendants = ProcessHandle.of(group.leader()).filter(_ -> group.hasLiveLeader()).stream()
-                .flatMap(ProcessHandle::descendants);
+        Stream<ProcessHandle> descendants = group.hasLiveLeader() ? ProcessHandle.of(group.leader()).stream().flatMap(ProcessHandle::descendants) : Stream.empty();
         return Stream.concat(group.members().stream(), descendants).distinct().toList();
     }
 

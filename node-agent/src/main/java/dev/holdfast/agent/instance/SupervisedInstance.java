@@ -140,7 +140,7 @@ final class SupervisedInstance {
 
     /** Returns who holds its port, or empty if it has no spec. */
     synchronized Optional<InstanceReport.Port> inspectPort(ListeningSockets sockets) {
-        Optional<InstanceProcesses> current = processes.filter(_ -> report.state() != State.TERMINATED);
+        Optional<InstanceProcesses> current = report.state() != State.TERMINATED ? processes : Optional.empty();
         return port.map(
                 monitor -> monitor.inspect(sockets, current, context.nanoClock().getAsLong()));
     }

@@ -31,10 +31,9 @@ final class DataPresence {
             return false;
         }
         Optional<String> doubt = engine.doubtAboutAbsence();
-        Optional<String> problem =
-                doubt.or(() -> Optional.of("has a role, but no data directory. Check that its volume is mounted."
-                                + " To start over, move the agent's state directory aside")
-                        .filter(_ -> hasRole));
+        Optional<String> problem = doubt;
+if (doubt.isEmpty() && hasRole) { problem = Optional.of("has a role, but no data directory. Check that its volume is mounted."
++ " To start over, move the agent's state directory aside"); }
         if (mayReport) {
             engine.problems()
                     .update(

@@ -130,8 +130,10 @@ final class WorkloadDecisionWriter {
 
     /** The reason for a failed analysis is already part of the rollback. */
     private static String describeAnalysis(Rollout rollout) {
-        return rollout.analysis()
-                .filter(_ -> !rollout.hasStartedRollback())
+        if (rollout.hasStartedRollback()) {
+return "";
+}
+return rollout.analysis()
                 .map(report -> " (analysis %s: %s)".formatted(report.result(), report.message()))
                 .orElse("");
     }

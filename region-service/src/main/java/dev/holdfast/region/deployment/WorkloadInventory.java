@@ -168,8 +168,10 @@ record WorkloadInventory(
     /** During an evacuation or failback, each region retains the instances that were added for it. */
     private static Optional<Integer> autoscalerMinReplicas(
             DeployedApplication deployed, PodSet pods, boolean movesTraffic) {
-        return Optional.ofNullable(deployed.application().settings().regions().get(pods.region()))
-                .filter(_ -> deployed.isAutoscaledByKubernetes(pods))
+        if (!deployed.isAutoscaledByKubernetes(pods)) {
+return Optional.empty();
+}
+return Optional.ofNullable(deployed.application().settings().regions().get(pods.region()))
                 .flatMap(
                         regional -> regional.scaling().map(scaling -> movesTraffic ? regional.nodes() : scaling.min()));
     }

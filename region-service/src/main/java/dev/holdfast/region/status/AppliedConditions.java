@@ -1,5 +1,7 @@
 package dev.holdfast.region.status;
 
+import dev.holdfast.model.topology.ClusterSpec;
+
 import static dev.holdfast.api.Condition.Status.FALSE;
 import static dev.holdfast.api.Condition.Status.TRUE;
 import static dev.holdfast.api.Condition.Status.UNKNOWN;
@@ -41,24 +43,13 @@ public final class AppliedConditions {
             return List.of();
         }
         List<Condition> conditions = new ArrayList<>();
-        cluster.cluster()
-                .spec()
-                .as(PostgresClusterSpec.class)
-                .filter(_ -> !cluster.nodes().isEmpty())
-                .ifPresent(spec -> {
-                    conditions.add(parameters(spec, cluster));
-                    spec.backup()
-                            .ifPresent(settings -> conditions.add(backups(
-                                    settings,
-                                    view.resource(
-                                            AppliedBackups.TYPE,
-                                            cluster.cluster().id()))));
-                });
-        cluster.cluster()
-                .spec()
-                .as(RoutedClusterSpec.class)
-                .filter(spec -> !spec.routes().isEmpty() && !cluster.nodes().isEmpty())
-                .ifPresent(_ -> conditions.add(routes(cluster)));
+        if (!cluster.nodes().isEmpty()) {
+ClusterSpec declared = cluster.cluster().spec();
+if (declared instanceof PostgresClusterSpec spec) {
+conditions.add(parameters(spec, cluster));
+spec.backup().ifPresent(settings -> conditions.add(backups(settings, view.resource(AppliedBackups.TYPE, cluster.cluster().id()))));
+} else if (declared instanceof RoutedClusterSpec spec && !spec.routes().isEmpty()) { conditions.add(routes(cluster)); }
+}
         ObjectsState.conditionOf(view, cluster).ifPresent(conditions::add);
         return conditions;
     }

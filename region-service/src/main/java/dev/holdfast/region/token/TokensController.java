@@ -118,7 +118,7 @@ class TokensController {
             response.header(WriteRequest.DRY_RUN_HEADER, "true");
         }
         return response.body(
-                TokenView.of(token, token.createdAt(), Optional.of(value).filter(_ -> !request.dryRun())));
+                TokenView.of(token, token.createdAt(), request.dryRun() ? Optional.empty() : Optional.of(value)));
     }
 
     @DeleteMapping("/{id}")

@@ -223,7 +223,7 @@ final class NodeService {
         details.put("to", desired.adminState().name());
         request.reason().ifPresent(reason -> details.put("reason", reason));
         details.putAll(checkLastServingNode(
-                snapshot, node, Optional.of(desired), request.reason().filter(_ -> force)));
+                snapshot, node, Optional.of(desired), force ? request.reason() : Optional.empty()));
         String message = "Admin state of node " + id + " changed from " + node.adminState() + " to "
                 + desired.adminState()
                 + request.reason().map(reason -> ": " + reason).orElse("");

@@ -85,9 +85,8 @@ public final class BackupDeletion {
                 .orElse(Lsn.ZERO);
         Optional<RecoveryPlan> best = plans(catalog, history, remaining)
                 .reduce((earlier, later) -> later.lastSegment() >= earlier.lastSegment() ? later : earlier);
-        return includesUnreadable(catalog, labels)
-                ? best
-                : best.filter(_ -> !deleted.isEmpty()).map(plan -> plan.endingAt(end));
+        if (includesUnreadable(catalog, labels)) { return best; }
+return deleted.isEmpty() ? Optional.empty() : best.map(plan -> plan.endingAt(end));
     }
 
     /** An unreadable backup is not restored, but it may be intact, and how far it reaches is unknown. */

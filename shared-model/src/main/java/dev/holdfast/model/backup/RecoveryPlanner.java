@@ -145,8 +145,10 @@ public final class RecoveryPlanner {
 
     /** Returns the timeline that the cluster is on, or empty if that is ambiguous. */
     public Optional<Integer> currentTimeline() {
-        return Optional.of(timelines.current().id())
-                .filter(_ -> timelines.findAmbiguity(true).isEmpty());
+        if (timelines.findAmbiguity(true).isPresent()) {
+return Optional.empty();
+}
+return Optional.of(timelines.current().id());
     }
 
     /** Describes the archived timelines that are not the cluster's, and those of its own that cannot be followed. */

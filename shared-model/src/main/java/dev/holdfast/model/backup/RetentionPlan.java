@@ -172,8 +172,10 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
     }
 
     private static Optional<Backup> verifiedWithWal(BackupCatalog catalog, Timeline history, BackupSettings settings) {
-        return lastVerified(catalog, history)
-                .filter(_ -> settings.schedule().verification().isPresent());
+        if (settings.schedule().verification().isEmpty()) {
+return Optional.empty();
+}
+return lastVerified(catalog, history);
     }
 
     private static void keepAdopted(BackupCatalog catalog, List<Backup> kept, List<WalSpan> wal) {

@@ -37,7 +37,7 @@ final class TimelineSelector {
                         .map(stored ->
                                 "The repository holds backups of another database (system identifier %s, not %s)."
                                         .formatted(stored, own)));
-        this.known = history.filter(_ -> otherDatabase.isEmpty());
+        this.known = otherDatabase.isEmpty() ? history : Optional.empty();
     }
 
     /** Returns the timeline of the known primary, or else the highest one. */
@@ -90,14 +90,9 @@ final class TimelineSelector {
 
     /** Returns why the timeline cannot be chosen without the operator, or empty if it can. */
     Optional<String> findAmbiguity(boolean primaryIsRunning) {
-        return otherDatabase
-                .or(this::findReusedId)
-                .or(() -> rivals().filter(_ -> known.isEmpty() || !primaryIsRunning)
-                        .findFirst()
-                        .map(id -> "The repository does not show whether the cluster continued on timeline %d or %d."
-                                .formatted(
-                                        Math.min(id, current().id()),
-                                        Math.max(id, current().id()))));
+        Optional<String> problem = otherDatabase.or(this::findReusedId);
+if (problem.isPresent() || (known.isPresent() && primaryIsRunning)) { return problem; }
+return rivals().findFirst().map(id -> "The repository does not show whether the cluster continued on timeline %d or %d.".formatted(Math.min(id, current().id()), Math.max(id, current().id())));
     }
 
     /** Returns the last timeline of each history that can be the cluster's, in the order of their IDs. */

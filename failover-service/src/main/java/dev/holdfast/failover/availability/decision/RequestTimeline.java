@@ -164,7 +164,7 @@ public final class RequestTimeline extends ClusterTimeline {
         } else if (downSeconds >= MIN_DOWN_SECONDS
                 || (counts.bad() >= MIN_DOWN_SECONDS && extended.duration().toSeconds() >= MIN_DOWN_SECONDS)) {
             Optional<Incident> continued =
-                    latest().filter(_ -> extended.startedAt().isBefore(unstableUntil));
+                    extended.startedAt().isBefore(unstableUntil) ? latest() : Optional.empty();
             update(continued
                     .map(incident -> incident.with()
                             .until(extended.until())

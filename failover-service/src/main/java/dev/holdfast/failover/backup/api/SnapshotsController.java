@@ -150,7 +150,10 @@ class SnapshotsController {
     private Supplier<Optional<BackupCatalog>> currentCatalog(ClusterId cluster, RepositoryName repository) {
         return OperationStarter.checkInAdvance(() -> {
             RepositoryListing listing = queries.listing(cluster, repository);
-            return listing.catalog().filter(_ -> listing.state() == RepositoryListing.State.CURRENT);
+            if (listing.state() != RepositoryListing.State.CURRENT) {
+return Optional.empty();
+}
+return listing.catalog();
         });
     }
 }

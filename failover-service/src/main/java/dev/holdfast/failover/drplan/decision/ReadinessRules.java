@@ -153,10 +153,8 @@ public record ReadinessRules(DrPlanSpec plan, DrStep step) {
 
     /** Returns the control whose nodes lose traffic through the step, if any. */
     public Optional<RoutingControlId> drainedControl() {
-        return step.control()
-                .filter(_ -> step.routingControl()
-                        .filter(routing -> RoutingControlState.of(routing).equals(RoutingControlState.ON))
-                        .isEmpty());
+        boolean turnsOn = step.routingControl().filter(routing -> RoutingControlState.of(routing).equals(RoutingControlState.ON)).isPresent();
+return turnsOn ? Optional.empty() : step.control();
     }
 
     /** Judges whether the other regions can take the traffic of {@link #drainedControl}, all of it. */

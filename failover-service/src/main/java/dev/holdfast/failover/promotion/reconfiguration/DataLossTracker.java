@@ -117,10 +117,7 @@ public final class DataLossTracker {
                         EventType.DATA_LOSS_MEASURED,
                         describeLoss(check.formerPrimary(), replaced, diverged)
                                 + retentionNote
-                                + subscriptionRisk
-                                        .filter(_ -> replaced)
-                                        .map(risk -> "; compare the subscribed tables, because " + risk)
-                                        .orElse(""),
+                                + (replaced && subscriptionRisk.isPresent() ? "; compare the subscribed tables, because " + subscriptionRisk.get() : ""),
                         evidence);
     }
 

@@ -190,8 +190,8 @@ public record ParameterRollout(FailoverConditions conditions) {
         PrimaryRecord record = conditions.record();
         boolean isOwn = conditions.snapshot().request().orElse(null) instanceof OperatorRequest.Switchover request
                 && request.operator().equals(ACTOR);
-        return rollout()
-                .filter(_ -> isOwn)
+        if (!isOwn) { return conditions; }
+return rollout()
                 .map(known ->
                         conditions.with(record.with(record.maintenanceTasks().with(known.withAnotherSwitchover()))))
                 .orElse(conditions);

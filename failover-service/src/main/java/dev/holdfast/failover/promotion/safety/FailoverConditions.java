@@ -689,8 +689,10 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
      * either stopped cleanly or never promoted, so it cannot acknowledge more.
      */
     public Optional<WalPosition> primaryFinalPosition() {
-        return latestReport(primary())
-                .filter(_ -> rollback().isEmpty())
+        if (rollback().isPresent()) {
+return Optional.empty();
+}
+return latestReport(primary())
                 .filter(this::isInCurrentEpoch)
                 .filter(report -> (!primaryState().confirmed() && isDetached(report))
                         || (report.postgres() == Postgres.FENCED && report.wal().stoppedCleanly()))

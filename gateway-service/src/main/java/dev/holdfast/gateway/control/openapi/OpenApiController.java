@@ -34,14 +34,13 @@ public final class OpenApiController {
     private static byte[] load(OidcSettings oidc) throws IOException {
         try (InputStream yaml = new ClassPathResource("openapi.yaml", OpenApiController.class).getInputStream()) {
             JsonNode root = HoldfastJson.yamlMapper().readTree(yaml);
-            oidc.issuer().filter(_ -> oidc.clientId().isPresent()).ifPresent(issuer -> {
+            if (oidc.issuer().isPresent() && oidc.clientId().isPresent()) {
                 root.withObject("/components/securitySchemes/oidc")
                         .put("type", "openIdConnect")
                         .put(
                                 "openIdConnectUrl",
-                                issuer.toString().replaceFirst("/$", "") + "/.well-known/openid-configuration");
-                root.withArray("/security").addObject().putArray("oidc");
-            });
+                                oidc.issuer().get().toString().replaceFirst("/$", "") + "/.well-known/openid-configuration");
+                root.withArray("/security").addObject().putArray("oidc"); }
             return HoldfastJson.jsonMapper().writeValueAsBytes(root);
         }
     }

@@ -56,9 +56,7 @@ final class GatewayClustersController {
             return monitor.latencies().entrySet().stream()
                     .map(region -> new Distance(
                             region.getKey(),
-                            region.getValue()
-                                    .time()
-                                    .filter(_ -> region.getValue().isReachable()),
+                            region.getValue().timeIfReachable(),
                             100 * region.getValue().loss()))
                     .sorted(Comparator.comparing(Distance::region))
                     .toList();

@@ -45,8 +45,10 @@ public record Silence(
 
     /** Returns the silence with the times of its current or next period. */
     public Silence at(Instant now) {
-        return repeatEvery
-                .filter(_ -> !now.isBefore(endsAt))
+        if (now.isBefore(endsAt)) {
+return this;
+}
+return repeatEvery
                 .map(interval ->
                         interval.multipliedBy(Duration.between(endsAt, now).dividedBy(interval) + 1))
                 .map(shift -> withStartsAt(startsAt.plus(shift)).withEndsAt(endsAt.plus(shift)))

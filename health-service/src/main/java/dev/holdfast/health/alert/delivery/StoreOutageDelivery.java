@@ -127,8 +127,10 @@ public final class StoreOutageDelivery implements Reconciler<String> {
                 Optional.of(
                         self
                                 + " cannot write to the store. Without the store, there are no failovers and no other alerts."));
-        return Optional.of(AlertDecider.newAlert(signal, rule, since).withId(since.toEpochMilli()))
-                .filter(_ -> rule.enabled() && !now.isBefore(since.plus(rule.pendingPeriod())))
+        if (!rule.enabled() || now.isBefore(since.plus(rule.pendingPeriod()))) {
+return Optional.empty();
+}
+return Optional.of(AlertDecider.newAlert(signal, rule, since).withId(since.toEpochMilli()))
                 .filter(alert -> settings.silences().stream().noneMatch(silence -> silence.matches(alert.key(), now)));
     }
 }

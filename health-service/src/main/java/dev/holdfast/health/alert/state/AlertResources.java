@@ -86,9 +86,8 @@ public final class AlertResources {
         return new JournalEntry(
                 type.name(),
                 actor,
-                label.apply(Signal.REGION)
-                        .filter(_ -> alert.rule() == AlertType.REGION_DOWN)
-                        .map(RegionId::new),
+                alert.rule() == AlertType.REGION_DOWN ? label.apply(Signal.REGION)
+                        .map(RegionId::new) : Optional.empty(),
                 label.apply(Signal.CLUSTER).map(ClusterId::new),
                 label.apply(Signal.NODE).map(NodeId::new),
                 message,

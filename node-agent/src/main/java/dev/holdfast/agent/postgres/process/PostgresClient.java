@@ -611,8 +611,7 @@ public final class PostgresClient implements AutoCloseable {
                 row.getBoolean("active"),
                 invalidated,
                 invalidated ? 0 : row.getLong("retained_bytes"),
-                Optional.ofNullable(row.getString("xmin_age"))
-                        .filter(_ -> !invalidated)
+                invalidated ? Optional.empty() : Optional.ofNullable(row.getString("xmin_age"))
                         .map(Long::valueOf));
     }
 

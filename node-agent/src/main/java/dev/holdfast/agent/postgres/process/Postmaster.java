@@ -125,11 +125,7 @@ public final class Postmaster {
 
     /** Signals the server to reload its configuration, and returns whether it has started far enough to handle that. */
     boolean reload() throws PostgresException {
-        Optional<ProcessHandle> process = process().filter(_ -> status().isPresent());
-        if (process.isPresent()) {
-            signal("HUP", process.get().pid());
-        }
-        return process.isPresent();
+        Optional<ProcessHandle> process = process(); if (process.isEmpty() || status().isEmpty()) { return false; } signal("HUP", process.get().pid()); return true;
     }
 
     boolean isRunning() {

@@ -73,8 +73,7 @@ public final class ServerMonitor implements AutoCloseable {
         }
         ServerObservation observed = local.withWalEnd(PostgresClient.observe(open));
         // The timeline and the end of WAL of any other standby can change without a trace in the fingerprint.
-        previous = Optional.of(new Previous(fingerprint, now, observed))
-                .filter(_ -> !observed.inRecovery() || observed.isStreaming());
+        previous = !observed.inRecovery() || observed.isStreaming() ? Optional.of(new Previous(fingerprint, now, observed)) : Optional.empty();
         return observed;
     }
 

@@ -123,9 +123,7 @@ public final class SyncQuorumApplier {
         effective
                 .filter(known -> known.serverStartedAt().equals(observed.startedAt()))
                 .map(known -> ManagedSettings.formatAny(known.quorum()))
-                .filter(expected -> !expected.equals(actual) && !actual.equals(ManagedSettings.UNSATISFIABLE_QUORUM))
-                .filter(_ -> !local.lastWrittenStandbyNames().equals(Optional.of(actual)))
-                .map(expected -> "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'")
+                .filter(expected -> !expected.equals(actual) && !actual.equals(ManagedSettings.UNSATISFIABLE_QUORUM) && !local.lastWrittenStandbyNames().equals(Optional.of(actual))).map(expected -> "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'")
                 .ifPresent(drift -> local.driftLog().record(drift, true));
     }
 

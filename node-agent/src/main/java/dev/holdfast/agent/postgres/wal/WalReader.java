@@ -229,7 +229,7 @@ final class WalReader implements AutoCloseable {
             WalRecord record = found.get();
             previous = Optional.of(record.recordStart());
             end = record.isSwitch() ? Math.max(segmentEnd, record.end()) : alignUp(record.end());
-            Optional<Instant> time = record.transactionTime().filter(_ -> record.recordStart() >= from.value());
+            Optional<Instant> time = record.recordStart() >= from.value() ? record.transactionTime() : Optional.empty();
             if (time.isPresent()) {
                 SegmentScan.Commit commit = new SegmentScan.Commit(
                         new Lsn(record.recordStart()),

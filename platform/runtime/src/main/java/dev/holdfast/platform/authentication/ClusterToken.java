@@ -28,8 +28,10 @@ final class ClusterToken {
         }
         byte[] expected =
                 Scope.AGENT.deriveToken(matcher.group(1), serviceToken).getBytes(US_ASCII);
-        return Optional.of(matcher.group(1))
-                .filter(_ -> Stream.of(matcher.group(2).split("\\.", -1))
-                        .anyMatch(value -> MessageDigest.isEqual(value.getBytes(US_ASCII), expected)));
+        if (Stream.of(matcher.group(2).split("\\.", -1))
+                        .noneMatch(value -> MessageDigest.isEqual(value.getBytes(US_ASCII), expected))) {
+return Optional.empty();
+}
+return Optional.of(matcher.group(1));
     }
 }

@@ -63,10 +63,7 @@ public final class TokenDirectory {
 
     /** Returns the cluster whose agents have {@code token}. Only a process with a service token can tell. */
     Optional<String> findCluster(String token) {
-        return serviceToken.flatMap(own -> ClusterToken.verify(token, own)
-                .filter(_ -> lookup(own)
-                        .filter(holder -> holder.allows(Scope.SERVICE))
-                        .isPresent()));
+        return serviceToken.filter(own -> lookup(own).filter(holder -> holder.allows(Scope.SERVICE)).isPresent()).flatMap(own -> ClusterToken.verify(token, own));
     }
 
     /** Returns the token with which this process calls the control services; empty if it has none. */

@@ -58,8 +58,8 @@ public final class TokenIntrospector implements OpaqueTokenIntrospector {
                     .map(holder -> principalOf(holder, Map.of()))
                     .or(() -> lookUpStored(token)
                             .map(holder -> principalOf(holder, Map.of(REVOCATION, newRevocationTest(token)))))
-                    .or(() -> oidc.filter(_ -> token.contains("."))
-                            .map(verifier -> principalOf(verifier.verify(token), Map.of())))
+                    .or(() -> token.contains(".") ? oidc
+                            .map(verifier -> principalOf(verifier.verify(token), Map.of())) : Optional.empty())
                     .orElseThrow(() -> new BadOpaqueTokenException("unknown token"));
         } catch (ProblemException e) {
             throw new BadOpaqueTokenException("rejected token", e);
@@ -67,7 +67,10 @@ public final class TokenIntrospector implements OpaqueTokenIntrospector {
     }
 
     private Optional<TokenHolder> lookUpStored(String token) {
-        return storedTokens.filter(_ -> token.startsWith(AcceptedToken.PREFIX)).flatMap(stored -> stored.lookup(token));
+        if (!token.startsWith(AcceptedToken.PREFIX)) {
+return Optional.empty();
+}
+return storedTokens.flatMap(stored -> stored.lookup(token));
     }
 
     private BooleanSupplier newRevocationTest(String token) {

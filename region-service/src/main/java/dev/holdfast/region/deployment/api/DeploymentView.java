@@ -76,7 +76,7 @@ public record DeploymentView(
             Optional<String> failure) {
 
         static RegionProgress of(Rollout rollout, DeploymentState state) {
-            Optional<Rollout.Blocked> blocked = rollout.blocked().filter(_ -> state == DeploymentState.RUNNING);
+            Optional<Rollout.Blocked> blocked = state == DeploymentState.RUNNING ? rollout.blocked() : Optional.empty();
             return new RegionProgress(
                     rollout.phase(),
                     rollout.previousRelease(),

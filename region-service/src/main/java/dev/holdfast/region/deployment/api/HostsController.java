@@ -96,6 +96,6 @@ class HostsController {
         return writes.execute(
                 request,
                 Optional.empty(),
-                change -> service.delete(change, request.preconditions(), id, reason.filter(_ -> force)));
+                change -> service.delete(change, request.preconditions(), id, force ? reason : Optional.empty()));
     }
 }

@@ -225,9 +225,9 @@ final class RegionRolloutDecider {
     private Decision decideScaleDown() {
         boolean elapsed = isPromoted() || !now.isBefore(rollout.since().plus(strategy.scaleDownDelay()));
         // Even a promotion retains the previous instances until the new release is fully ready.
-        Optional<Blocker> blocker =
-                isFullyReady() ? missingAnalysis().filter(_ -> !isPromoted()) : Optional.of(Blocker.INSTANCES);
-        Rollout next = rollout.blockedBy(blocker.filter(_ -> elapsed), now);
+        Optional<Blocker> blocker = Optional.of(Blocker.INSTANCES);
+if (isFullyReady()) { blocker = isPromoted() ? Optional.empty() : missingAnalysis(); }
+        Rollout next = rollout.blockedBy(elapsed ? blocker : Optional.empty(), now);
         if (!elapsed || blocker.isPresent()) {
             return new Decision(next, desiredWhileHeld());
         }
@@ -247,7 +247,7 @@ final class RegionRolloutDecider {
                 .isPresent();
         boolean proceeds = (elapsed && blocker.isEmpty())
                 || (isPromoted() && held.holdingSince().isPresent());
-        return proceeds ? proceed.apply(held) : held.blockedBy(blocker.filter(_ -> elapsed), now);
+        return proceeds ? proceed.apply(held) : held.blockedBy(elapsed ? blocker : Optional.empty(), now);
     }
 
     private Rollout nextStep(Rollout ended) {

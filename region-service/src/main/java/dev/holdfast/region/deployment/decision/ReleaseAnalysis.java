@@ -108,7 +108,7 @@ final class ReleaseAnalysis {
                 .or(() -> firstOfQuantiles(this::uncertainLatency));
         return uncertainRestarts()
                 .or(this::mostlyErrors)
-                .or(() -> missingTraffic.filter(_ -> requiresTraffic))
+                .or(() -> requiresTraffic ? missingTraffic : Optional.empty())
                 .map(missing -> report(Result.INCONCLUSIVE, missing))
                 .orElseGet(() -> report(
                         Result.PASSED,
@@ -206,8 +206,8 @@ final class ReleaseAnalysis {
         boolean isComparable = 2 * previous.recent().requests() >= recent.requests()
                 || (current.total().requests() >= limits.minRequests()
                         && current.total().clientErrorRate().value() > limit);
-        return exceeding(ReleaseStats::clientErrorRate, limit)
-                .filter(_ -> isComparable)
+        if (!isComparable) { return Optional.empty(); }
+return exceeding(ReleaseStats::clientErrorRate, limit)
                 .map(stats -> "%d of %d responses had a 4xx status (%s, compared with %s for the previous release)"
                         .formatted(
                                 stats.clientErrors(),

@@ -104,12 +104,10 @@ public final class ScalingDecider {
     private static Stream<Target> targets(Scaling scaling, ScalingInputs inputs) {
         Optional<Target> rate =
                 scaling.nodeRate().map(desired -> rateTarget(inputs.rate() / Math.max(1, inputs.nodes()), desired));
-        Optional<Target> latency = scaling.latency()
-                .filter(_ -> inputs.latency().isPositive())
-                .map(desired -> latencyTarget(inputs.latency().toNanos() * inputs.growthFactor(), desired));
-        Optional<Target> cpu = scaling.cpu()
-                .filter(_ -> inputs.cpu().isPresent())
-                .map(desired -> cpuTarget(inputs.cpu().getAsDouble() * inputs.growthFactor(), desired));
+        Optional<Target> latency = inputs.latency().isPositive() ? scaling.latency()
+                .map(desired -> latencyTarget(inputs.latency().toNanos() * inputs.growthFactor(), desired)) : Optional.empty();
+        Optional<Target> cpu = inputs.cpu().isPresent() ? scaling.cpu()
+                .map(desired -> cpuTarget(inputs.cpu().getAsDouble() * inputs.growthFactor(), desired)) : Optional.empty();
         return Stream.of(rate, latency, cpu).flatMap(Optional::stream);
     }
 

@@ -94,16 +94,15 @@ public final class ClusterFailoverDecider {
         }
         RegionResponseRates rates =
                 RegionResponseRates.of(region, cluster.cluster().id(), traffic);
-        Optional<Failure> failure = hasErrors(rates.own(), thresholds)
-                ? Optional.of(new Failure(
-                        "at least %d%% of its responses are errors".formatted(thresholds.errorPercent()),
-                        Optional.empty()))
-                : downSince(region, cluster, thresholds)
-                        .filter(_ ->
-                                causesPanic(region, cluster, spec.balancing().panicThreshold()))
-                        .map(since ->
-                                new Failure("its unhealthy nodes receive requests in panic mode", Optional.of(since)));
-        return failure.filter(_ -> ratesElsewhere(region, cluster, traffic).anyMatch(thresholds::isAcceptable));
+        Optional<Failure> failure = Optional.empty();
+Optional<Instant> downSince = downSince(region, cluster, thresholds);
+if (hasErrors(rates.own(), thresholds)) {
+failure = Optional.of(new Failure("at least %d%% of its responses are errors".formatted(thresholds.errorPercent()), Optional.empty()));
+} else if (downSince.isPresent() && causesPanic(region, cluster, spec.balancing().panicThreshold())) {
+failure = Optional.of(new Failure("its unhealthy nodes receive requests in panic mode", downSince));
+}
+if (failure.isEmpty() || ratesElsewhere(region, cluster, traffic).noneMatch(thresholds::isAcceptable)) { return Optional.empty(); }
+return failure;
     }
 
     private static boolean hasErrors(ResponseRate rate, Thresholds thresholds) {

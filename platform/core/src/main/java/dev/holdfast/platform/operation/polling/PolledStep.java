@@ -90,8 +90,7 @@ public record PolledStep(
                         .filter(failure -> failure.duration().compareTo(unreachableLimit) >= 0)
                         .flatMap(failure -> failed("The agent is unreachable: " + failure.message())))
                 .map(this::skipIfOptional)
-                .or(() -> skipped("Interrupted because the operation is stopping.")
-                        .filter(_ -> graph.isStopping() && !needed && !step.compensation()));
+                .or(() -> graph.isStopping() && !needed && !step.compensation() ? skipped("Interrupted because the operation is stopping.") : Optional.empty());
     }
 
     @Override
