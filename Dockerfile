@@ -9,7 +9,7 @@ ARG POSTGRES_IMAGE=postgres:18.6-trixie
 FROM --platform=${BUILDPLATFORM:-linux} ${JDK_IMAGE} AS sources
 WORKDIR /context
 COPY . ./
-RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main \
+RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main features \
     docs/openapi.yaml docs/runbooks docs/getting-started docs/guides docs/concepts docs/reference /source
 
 FROM --platform=${BUILDPLATFORM:-linux} ${JDK_IMAGE} AS build

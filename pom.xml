@@ -374,6 +374,10 @@
           <version>${spotless-maven-plugin.version}</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+                <include>features/*/*/src/*/java/**/*.java</include>
+              </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
               </palantirJavaFormat>
@@ -397,6 +401,57 @@
               </format>
             </formats>
           </configuration>
+        </plugin>
+        <!-- Adds one side of each feature to a module that sets feature.side; see features/README.md. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <executions>
+            <execution>
+              <id>add-source</id>
+              <goals><goal>add-source</goal></goals>
+              <configuration>
+                <sources>
+                  <source>../features/backup/${feature.side}/src/main/java</source>
+                  <source>../features/upgrade/${feature.side}/src/main/java</source>
+                  <source>../features/disaster-recovery/${feature.side}/src/main/java</source>
+                </sources>
+              </configuration>
+            </execution>
+            <execution>
+              <id>add-resource</id>
+              <goals><goal>add-resource</goal></goals>
+              <configuration>
+                <resources>
+                  <resource><directory>../features/backup/${feature.side}/src/main/resources</directory></resource>
+                  <resource><directory>../features/upgrade/${feature.side}/src/main/resources</directory></resource>
+                  <resource><directory>../features/disaster-recovery/${feature.side}/src/main/resources</directory></resource>
+                </resources>
+              </configuration>
+            </execution>
+            <execution>
+              <id>add-test-source</id>
+              <goals><goal>add-test-source</goal></goals>
+              <configuration>
+                <sources>
+                  <source>../features/backup/${feature.side}/src/test/java</source>
+                  <source>../features/upgrade/${feature.side}/src/test/java</source>
+                  <source>../features/disaster-recovery/${feature.side}/src/test/java</source>
+                </sources>
+              </configuration>
+            </execution>
+            <execution>
+              <id>add-test-resource</id>
+              <goals><goal>add-test-resource</goal></goals>
+              <configuration>
+                <resources>
+                  <resource><directory>../features/backup/${feature.side}/src/test/resources</directory></resource>
+                  <resource><directory>../features/upgrade/${feature.side}/src/test/resources</directory></resource>
+                  <resource><directory>../features/disaster-recovery/${feature.side}/src/test/resources</directory></resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <!-- Used by release/build. -->
         <plugin>

@@ -10,6 +10,10 @@
   <artifactId>failover-service</artifactId>
   <name>Holdfast failover service</name>
 
+  <properties>
+    <feature.side>control</feature.side>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
@@ -109,6 +113,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
       <!-- A plain jar for the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

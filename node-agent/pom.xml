@@ -10,6 +10,10 @@
   <artifactId>node-agent</artifactId>
   <name>Holdfast node agent</name>
 
+  <properties>
+    <feature.side>agent</feature.side>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
@@ -86,6 +90,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

@@ -11,6 +11,10 @@
   <name>Holdfast shared model</name>
   <description>The ids, resources, HTTP interfaces and problem details that Holdfast processes exchange</description>
 
+  <properties>
+    <feature.side>contract</feature.side>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
@@ -56,6 +60,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

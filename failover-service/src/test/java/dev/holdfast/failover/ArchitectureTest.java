@@ -24,6 +24,9 @@ import dev.holdfast.testing.ArchitectureRules;
 class ArchitectureTest {
 
     @ArchTest
+    static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
+    @ArchTest
     static final ArchRule operationDecisionsHaveNoSideEffects = classes()
             .that()
             .resideInAPackage("dev.holdfast.failover.maintenance.decision..")
@@ -39,39 +42,6 @@ class ArchitectureTest {
                     "dev.holdfast.platform.store.operation",
                     "dev.holdfast.model..",
                     "dev.holdfast.failover.maintenance.decision..");
-
-    @ArchTest
-    static final ArchRule planAndDrillDecisionsHaveNoSideEffects = classes()
-            .that()
-            .resideInAnyPackage("dev.holdfast.failover.drplan.decision", "dev.holdfast.failover.drill.decision")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "org.jspecify..",
-                    "..jackson..",
-                    // The result type of CronSchedules.
-                    "org.springframework.scheduling.support",
-                    "dev.holdfast.api..",
-                    "dev.holdfast.platform.operation",
-                    "dev.holdfast.platform.store..",
-                    "dev.holdfast..model..",
-                    "dev.holdfast.failover.drplan.decision",
-                    "dev.holdfast.failover.drill.decision");
-
-    @ArchTest
-    static final ArchRule upgradeDecisionsHaveNoSideEffects = classes()
-            .that()
-            .resideInAPackage("dev.holdfast.failover.upgrade.decision")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "org.jspecify..",
-                    "dev.holdfast.api.upgrade",
-                    "dev.holdfast.platform.store.operation",
-                    "dev.holdfast.model..",
-                    "dev.holdfast.failover.upgrade.decision");
 
     @ArchTest
     static final ArchRule promotionDecisionsHaveNoSideEffects = classes()

@@ -26,6 +26,9 @@ import dev.holdfast.testing.ArchitectureRules;
 class ArchitectureTest {
 
     @ArchTest
+    static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
+    @ArchTest
     static final ArchRule routingAndRetryArePure = classes()
             .that()
             .resideInAnyPackage("dev.holdfast.gateway.routing", "dev.holdfast.gateway.retry")

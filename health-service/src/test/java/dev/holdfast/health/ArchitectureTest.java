@@ -13,6 +13,9 @@ import dev.holdfast.testing.ArchitectureRules;
 class ArchitectureTest {
 
     @ArchTest
+    static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
+    @ArchTest
     static final ArchRule decisionLogicIsPure = classes()
             .that()
             .resideInAnyPackage(

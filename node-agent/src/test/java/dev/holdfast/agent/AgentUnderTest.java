@@ -42,19 +42,19 @@ import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
 /** An agent with its own server, free ports and directory. */
-final class AgentUnderTest implements AutoCloseable {
+public final class AgentUnderTest implements AutoCloseable {
 
-    static final String TOKEN = "service-token";
+    public static final String TOKEN = "service-token";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    static final String USER = "holdfast";
+    public static final String USER = "holdfast";
 
-    static final String PASSWORD = "it's \\secret";
+    public static final String PASSWORD = "it's \\secret";
 
-    final NodeId node;
-    final int port;
-    final Path directory;
+    public final NodeId node;
+    public final int port;
+    public final Path directory;
     private final Path binDir;
     private final Map<String, String> settings = new HashMap<>();
     /** Creating a client costs more than a call, and tests poll. */
@@ -62,19 +62,19 @@ final class AgentUnderTest implements AutoCloseable {
 
     private @Nullable ConfigurableApplicationContext context;
 
-    AgentUnderTest(String node, Path directory, Path binDir) throws IOException {
+    public AgentUnderTest(String node, Path directory, Path binDir) throws IOException {
         this.node = new NodeId(node);
         this.directory = Files.createDirectories(directory.resolve(node));
         this.binDir = binDir;
         this.port = FreePort.find();
     }
 
-    AgentUnderTest with(String setting, String value) {
+    public AgentUnderTest with(String setting, String value) {
         settings.put(setting, value);
         return this;
     }
 
-    AgentUnderTest start() {
+    public AgentUnderTest start() {
         Map<String, String> all = new HashMap<>(Map.of(
                 "server.port", "0",
                 "server.address", "127.0.0.1",
@@ -116,23 +116,23 @@ final class AgentUnderTest implements AutoCloseable {
         return this;
     }
 
-    Path data() {
+    public Path data() {
         return directory.resolve("pgdata");
     }
 
-    CommandAction followAction() {
+    public CommandAction followAction() {
         return new CommandAction.Follow(node, address());
     }
 
-    Endpoint address() {
+    public Endpoint address() {
         return new Endpoint("127.0.0.1", port);
     }
 
-    AgentApi api() {
+    public AgentApi api() {
         return client(AgentApi.class);
     }
 
-    <T> T client(Class<T> api) {
+    public <T> T client(Class<T> api) {
         return api.cast(clients.computeIfAbsent(api, this::newClient));
     }
 
@@ -150,21 +150,21 @@ final class AgentUnderTest implements AutoCloseable {
                 .createClient(api);
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + requireContext().getEnvironment().getRequiredProperty("local.server.port");
     }
 
-    AgentCommand command(long epoch, long step, CommandAction action) {
+    public AgentCommand command(long epoch, long step, CommandAction action) {
         return new AgentCommand(new ClusterId("orders"), node, new FencingToken(epoch, step), action);
     }
 
     /** Returns a bean from the agent's application context. */
-    <T> T bean(Class<T> type) {
+    public <T> T bean(Class<T> type) {
         return requireContext().getBean(type);
     }
 
     /** Submits a command and asserts that it completes. */
-    CommandResponse execute(long epoch, long step, CommandAction action) {
+    public CommandResponse execute(long epoch, long step, CommandAction action) {
         CommandResponse response = api().execute(command(epoch, step, action));
         if (response.outcome() != CommandOutcome.DONE) {
             throw new AssertionError(node + ": " + response);
@@ -172,15 +172,15 @@ final class AgentUnderTest implements AutoCloseable {
         return response;
     }
 
-    AgentReport report() {
+    public AgentReport report() {
         return api().state(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    int probe(String path) {
+    public int probe(String path) {
         return send("GET", path).statusCode();
     }
 
-    HttpResponse<String> send(String method, String path) {
+    public HttpResponse<String> send(String method, String path) {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(
                     HttpRequest.newBuilder(URI.create(url() + path))
@@ -192,20 +192,20 @@ final class AgentUnderTest implements AutoCloseable {
         }
     }
 
-    void awaitProbe(String path, int status) {
+    public void awaitProbe(String path, int status) {
         Awaitility.await(node + " responds with " + status + " at " + path)
                 .atMost(TIMEOUT)
                 .until(() -> probe(path) == status);
     }
 
-    Connection connect() throws SQLException {
+    public Connection connect() throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + address() + "/postgres?connectTimeout=5&ApplicationName=user",
                 USER,
                 settings.getOrDefault("holdfast.agent.postgres.password", PASSWORD));
     }
 
-    String sql(String sql) throws SQLException {
+    public String sql(String sql) throws SQLException {
         try (Connection connection = connect();
                 java.sql.Statement statement = connection.createStatement()) {
             if (!statement.execute(sql)) {
@@ -216,16 +216,16 @@ final class AgentUnderTest implements AutoCloseable {
         }
     }
 
-    long postmaster() throws IOException {
+    public long postmaster() throws IOException {
         return Long.parseLong(
                 Files.readAllLines(data().resolve("postmaster.pid")).getFirst().strip());
     }
 
-    void signal(String signal) throws IOException {
+    public void signal(String signal) throws IOException {
         signal(signal, Long.toString(postmaster()));
     }
 
-    static void signal(String signal, String process) throws IOException {
+    public static void signal(String signal, String process) throws IOException {
         new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, process)
                 .start()
                 .onExit()
@@ -233,7 +233,7 @@ final class AgentUnderTest implements AutoCloseable {
     }
 
     /** Stops the agent, and leaves its server running. */
-    void stopAgent() {
+    public void stopAgent() {
         requireContext().close();
         context = null;
         clients.clear();

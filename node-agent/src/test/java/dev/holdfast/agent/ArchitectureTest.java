@@ -17,6 +17,9 @@ import dev.holdfast.testing.ArchitectureRules;
 class ArchitectureTest {
 
     @ArchTest
+    static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
+    @ArchTest
     static final ArchRule decidersHaveNoSideEffects = classes()
             .that(simpleName("CommandDecider")
                     .or(simpleName("AgentRecord"))

@@ -1,13 +1,12 @@
 package dev.holdfast.agent;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.agent.CommandAction;
-import dev.holdfast.api.backup.BackupLocation;
-import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.platform.tls.PemSocketFactory;
 import java.io.IOException;
@@ -39,32 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Agents that manage a certificate: TLS, the internal roles, and the rotation of certificates and the password. */
 @Tag("system")
-class CertificatesOnPostgresIT {
-
-    private static final String POSTGRES = "holdfast.agent.postgres.";
-
-    /** Not a loopback address in {@code pg_hba.conf}, so it stands for a gateway. */
-    private static final Map<String, String> REMOTE = Map.of("localSocketAddress", "127.0.0.2");
+class CertificatesOnPostgresIT extends CertificatesTestBase {
 
     private static final String REPLICATION =
             "SELECT usename || ' ' || ssl FROM pg_stat_replication JOIN pg_stat_ssl USING (pid) WHERE state = 'streaming'";
-
-    private final List<AgentUnderTest> agents = new ArrayList<>();
-
-    @TempDir
-    private Path directory;
-
-    @BeforeEach
-    void createAuthority() throws Exception {
-        createAuthority("ca");
-    }
-
-    @AfterEach
-    void stopAgents() throws IOException {
-        for (AgentUnderTest agent : agents) {
-            agent.close();
-        }
-    }
 
     @Test
     void admitsEachRoleOnlyWithItsCertificateBeforeAndAfterAFailover() throws Exception {
@@ -203,30 +180,6 @@ class CertificatesOnPostgresIT {
     }
 
     @Test
-    void backsUpWithItsCertificateAndRestoresABackupThatHasNoInternalRoles() throws Exception {
-        BackupLocation location = BackupNode.location(Map.of(
-                "directory", Files.createDirectory(directory.resolve("backups")).toString()));
-        BackupNode node = new BackupNode("db-1", directory, TestPostgresBinaries.installedOrSkip(), "pgbackrest");
-        agents.add(node.agent);
-        node.create(location).backUp(location, BackupType.FULL);
-        node.insert(1, 3);
-        node.agent.sql("SELECT pg_create_restore_point('before-roles')");
-        node.insert(4, 5);
-        node.agent.stopAgent();
-        secure(node.agent).start();
-        await().until(() -> node.agent
-                .sql("SELECT to_regrole('holdfast_monitor') IS NOT NULL")
-                .equals("t"));
-        node.configure(location);
-        node.succeed(location, new JobAction.ArchiveWal());
-        node.restore(2, location, RecoveryTarget.LATEST.withRestorePoint(Optional.of("before-roles")));
-
-        assertThat(query(node.agent, login("holdfast_agent", node.agent.directory), "SELECT count(*) FROM ledger"))
-                .isEqualTo("3");
-        node.backUp(location, BackupType.FULL);
-    }
-
-    @Test
     void synchronizesFailoverSlotsAsTheReplicationRole() throws Exception {
         for (String name : List.of("db-1", "db-2")) {
             secure(agent(name, TestPostgresBinaries.binDir()))
@@ -241,27 +194,6 @@ class CertificatesOnPostgresIT {
         await().until(() -> agents.get(1)
                 .sql("SELECT synced FROM pg_replication_slots WHERE slot_name = 'cdc'")
                 .equals("t"));
-    }
-
-    private AgentUnderTest agent(String name, Path binDir) throws IOException {
-        AgentUnderTest agent = new AgentUnderTest(name, directory, binDir)
-                .with(POSTGRES + "replication-networks", "all")
-                .with(POSTGRES + "hba", "host all all all scram-sha-256");
-        agents.add(agent);
-        return agent;
-    }
-
-    private AgentUnderTest secure(AgentUnderTest agent) throws Exception {
-        issue(agent.directory, "orders", "ca");
-        return agent.with(POSTGRES + "ssl-mode", "verify-full")
-                .with(POSTGRES + "ssl-cert", agent.directory.resolve("tls.crt").toString())
-                .with(POSTGRES + "ssl-key", agent.directory.resolve("tls.key").toString())
-                .with(
-                        POSTGRES + "ssl-root-cert",
-                        agent.directory.resolve("ca.crt").toString())
-                .with(POSTGRES + "common-names.nodes", "orders")
-                .with(POSTGRES + "common-names.monitor", "observer")
-                .with(POSTGRES + "superuser-access", "false");
     }
 
     private static AgentUnderTest withPasswordFile(AgentUnderTest agent) throws IOException {
@@ -293,65 +225,11 @@ class CertificatesOnPostgresIT {
         return login;
     }
 
-    private static Map<String, String> login(String role, Path files) {
-        Map<String, String> login = new HashMap<>(REMOTE);
-        login.putAll(Map.of("user", role, "sslmode", "verify-full", "sslfactory", PemSocketFactory.class.getName()));
-        Map.of("sslcert", "tls.crt", "sslkey", "tls.key", "sslrootcert", "ca.crt")
-                .forEach((name, file) -> login.put(name, files.resolve(file).toString()));
-        return login;
-    }
-
-    private static String query(AgentUnderTest node, Map<String, String> login, String sql) throws SQLException {
-        Properties properties = new Properties();
-        properties.putAll(login);
-        try (Connection connection = DriverManager.getConnection(
-                        "jdbc:postgresql://" + node.address() + "/postgres?socketTimeout=30", properties);
-                Statement statement = connection.createStatement()) {
-            if (!statement.execute(sql)) {
-                return "";
-            }
-            ResultSet result = statement.getResultSet();
-            return result.next() ? String.valueOf(result.getString(1)) : "";
-        }
-    }
-
     private static String problems(AgentUnderTest agent) {
         return agent.report().exposure().conditions().problems().toString();
     }
 
     private static SyncQuorum anyOf(AgentUnderTest standby) {
         return new SyncQuorum(1, Set.of(standby.node));
-    }
-
-    private static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(45)).ignoreExceptions();
-    }
-
-    private void createAuthority(String name) throws Exception {
-        shell(
-                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1.key -out $1.crt -subj /CN=$1",
-                name);
-    }
-
-    /** Writes files as Helm and Kubernetes provide them: the key is in SEC 1 format, and everyone can read it. */
-    private Path issue(Path target, String commonName, String authority) throws Exception {
-        shell("""
-                mkdir -p "$1"; cp $3.crt "$1/ca.crt"
-                openssl ecparam -name prime256v1 -genkey -noout -out "$1/tls.key"; chmod 644 "$1/tls.key"
-                openssl req -x509 -key "$1/tls.key" -CA $3.crt -CAkey $3.key -subj /CN=$2 -out "$1/tls.crt" \\
-                    -addext basicConstraints=CA:FALSE -addext subjectAltName=IP:127.0.0.1
-                """, target.toString(), commonName, authority);
-        return target;
-    }
-
-    private void shell(String script, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of("sh", "-ec", script, "sh"));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
     }
 }

@@ -1,11 +1,12 @@
 package dev.holdfast.agent;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
-import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.SlotName;
@@ -37,39 +38,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what former primaries and absent standbys keep, and how they catch up, after a change of primary. */
 @Tag("system")
-class RejoinOnPostgresIT {
+class RejoinOnPostgresIT extends RejoinTestBase {
 
     private static final String PREPARED =
             "SELECT coalesce(string_agg(gid, ' ' ORDER BY gid), '') FROM pg_prepared_xacts";
 
-    private static final String ROWS = "SELECT count(*) FROM orders";
-
-    private static final CommandAction STOP = new CommandAction.Fence(CommandAction.FenceMode.FAST);
-
     private static final CommandAction CRASH = new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE);
-
-    private final List<AutoCloseable> resources = new ArrayList<>();
-
-    @TempDir
-    private Path directory;
-
-    private Path binDir;
-    private Path archive;
-    private long epoch = 1;
-    private long step;
-
-    @BeforeEach
-    void createArchive() throws IOException {
-        binDir = OptionalTools.postgresBinDir(18);
-        archive = Files.createDirectory(directory.resolve("archive"));
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable resource : resources.reversed()) {
-            resource.close();
-        }
-    }
 
     /** PostgreSQL 17.10 and 18.6 keep the state file that pg_rewind has copied, and then skip the transaction's WAL. */
     @ParameterizedTest
@@ -384,42 +358,6 @@ class RejoinOnPostgresIT {
     }
 
     @Test
-    void standbyCatchesUpFromPgBackRestAfterSwitchover() throws Exception {
-        String pgbackrest = OptionalTools.pgbackrest().toString();
-        BackupLocation location = BackupNode.location(Map.of("directory", archive.toString()));
-        List<AgentUnderTest> nodes = new ArrayList<>();
-        for (String name : List.of("db-1", "db-2", "db-3")) {
-            BackupNode node = new BackupNode(name, directory, binDir, pgbackrest);
-            resources.add(node);
-            node.agent.with("holdfast.agent.postgres.parameters.wal_keep_size", "0");
-            if (nodes.isEmpty()) {
-                node.create(location).agent.sql("CREATE TABLE orders (name text)");
-            } else {
-                run(node.agent.start(), nodes.getFirst().followAction());
-                run(node.agent, new CommandAction.Configure(BackupSettings.PARAMETERS));
-                run(node.agent, new CommandAction.Restart("archive"));
-                node.api().configureArchive(location);
-            }
-            nodes.add(node.agent);
-        }
-        AgentUnderTest a = nodes.get(0);
-        AgentUnderTest b = nodes.get(1);
-        AgentUnderTest c = nodes.get(2);
-        run(c, STOP);
-        writeSegments(a, 2);
-        switchOver(a, b);
-        run(a, b.followAction());
-        String last = writeSegments(b, 2).getLast();
-        await().until(() -> a.report().retainedDirectories().isEmpty());
-        removeWal(b, last);
-
-        assertThat(run(c, b.followAction()).detail()).endsWith("after restoring WAL from the archive");
-
-        awaitReplay(c, b);
-        assertThat(c.sql(ROWS)).isEqualTo("4");
-    }
-
-    @Test
     void followFailsAndNamesSegmentThatNoArchiveHas() throws Exception {
         AgentUnderTest a = create(agent("db-1"));
         AgentUnderTest b = join(agent("db-2"), a);
@@ -484,17 +422,6 @@ class RejoinOnPostgresIT {
         assertThat(a.report().exposure().drift()).isEmpty();
     }
 
-    /** Without {@code wal_keep_size}, a few segments stand for a long absence. */
-    private AgentUnderTest agent(String node) throws IOException {
-        return new AgentUnderTest(node, directory, binDir)
-                .with("holdfast.agent.retry-interval", "200ms")
-                .with("holdfast.agent.postgres.stream-timeout", "15s")
-                .with("holdfast.agent.postgres.stop-timeout", "30s")
-                .with("holdfast.agent.postgres.parameters.wal_keep_size", "0")
-                .with("holdfast.agent.postgres.parameters.wal_recycle", "off")
-                .with("holdfast.agent.postgres.parameters.max_prepared_transactions", "10");
-    }
-
     /** This turns on {@code hot_standby_feedback}. */
     private static AgentUnderTest synchronizingSlots(AgentUnderTest agent) {
         return agent.with("holdfast.agent.postgres.parameters.wal_level", "logical")
@@ -509,38 +436,10 @@ class RejoinOnPostgresIT {
                 .with("holdfast.agent.postgres.restore-command", "cp " + archive + "/%f %p");
     }
 
-    private AgentUnderTest create(AgentUnderTest agent) throws SQLException {
-        resources.add(agent);
-        run(agent.start(), new CommandAction.Create());
-        agent.sql("CREATE TABLE orders (name text)");
-        return agent;
-    }
-
     private AgentUnderTest join(AgentUnderTest agent, AgentUnderTest primary) {
         resources.add(agent);
         run(agent.start(), primary.followAction());
         return agent;
-    }
-
-    private CommandResponse run(AgentUnderTest agent, CommandAction action) {
-        CommandResponse response = attempt(agent, action);
-        assertThat(response.outcome()).as(response.detail()).isEqualTo(CommandOutcome.DONE);
-        return response;
-    }
-
-    private CommandResponse attempt(AgentUnderTest agent, CommandAction action) {
-        var command = agent.command(epoch, ++step, action);
-        return await().pollDelay(Duration.ZERO)
-                .until(
-                        () -> agent.api().execute(command),
-                        response -> response.outcome() != CommandOutcome.IN_PROGRESS);
-    }
-
-    private void switchOver(AgentUnderTest from, AgentUnderTest to) {
-        epoch++;
-        run(from, STOP);
-        run(to, new CommandAction.Detach());
-        run(to, new CommandAction.Promote(SyncQuorum.NONE));
     }
 
     /** Commits another transaction first, because the fault spares the first transaction after a checkpoint. */
@@ -571,35 +470,6 @@ class RejoinOnPostgresIT {
                 + node.data() + " " + arguments);
     }
 
-    /** Completes segments that have one row each, and returns their names. */
-    private static List<String> writeSegments(AgentUnderTest primary, int count) throws SQLException {
-        List<String> names = new ArrayList<>();
-        while (names.size() < count) {
-            primary.sql("INSERT INTO orders VALUES ('row')");
-            names.add(primary.sql("SELECT pg_walfile_name(pg_switch_wal() - 1)"));
-        }
-        primary.sql("CREATE TABLE filler (); DROP TABLE filler");
-        return names;
-    }
-
-    /** Makes the primary remove the segment, as it does when slots exceed {@code max_slot_wal_keep_size}. */
-    private static void removeWal(AgentUnderTest primary, String segment) {
-        await().until(() -> {
-            primary.sql("SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots WHERE NOT active");
-            primary.sql("CHECKPOINT");
-            return !hasSegment(primary, segment);
-        });
-    }
-
-    private static boolean hasSegment(AgentUnderTest node, String segment) {
-        return Files.exists(node.data().resolve("pg_wal").resolve(segment));
-    }
-
-    private static void awaitReplay(AgentUnderTest standby, AgentUnderTest primary) throws SQLException {
-        String replayed = "SELECT pg_last_wal_replay_lsn() >= '" + primary.sql("SELECT pg_current_wal_lsn()") + "'";
-        await().until(() -> standby.sql(replayed).equals("t"));
-    }
-
     private void awaitArchived(List<String> files) {
         await().untilAsserted(() -> {
             try (Stream<Path> archived = Files.list(archive)) {
@@ -628,9 +498,5 @@ class RejoinOnPostgresIT {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
-    }
-
-    private static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofMillis(250));
     }
 }

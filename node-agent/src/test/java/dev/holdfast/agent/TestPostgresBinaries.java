@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Provides PostgreSQL binaries for tests. The embedded ones include only {@code initdb}, {@code postgres} and
  * {@code pg_ctl}.
  */
-final class TestPostgresBinaries {
+public final class TestPostgresBinaries {
 
     private static final Map<String, Path> UNPACKED = new HashMap<>();
 
@@ -35,7 +35,7 @@ final class TestPostgresBinaries {
 
     private TestPostgresBinaries() {}
 
-    static Path binDir() throws IOException {
+    public static Path binDir() throws IOException {
         return binDir(
                 EMBEDDED,
                 () -> DefaultPostgresBinaryResolver.INSTANCE.getPgBinary("Linux", System.getProperty("os.arch")));
@@ -45,7 +45,7 @@ final class TestPostgresBinaries {
      * Returns Debian's newest version, which includes {@code pg_basebackup} and {@code pg_rewind}, or empty if none is
      * installed.
      */
-    static Optional<Path> installed() throws IOException {
+    public static Optional<Path> installed() throws IOException {
         Path versions = Path.of("/usr/lib/postgresql");
         if (!Files.isDirectory(versions)) {
             return Optional.empty();
@@ -59,7 +59,7 @@ final class TestPostgresBinaries {
     }
 
     /** Like {@link #installed}, but skips the test if there is none, or fails it if {@code CI} is set. */
-    static Path installedOrSkip() throws IOException {
+    public static Path installedOrSkip() throws IOException {
         Optional<Path> installed = installed();
         if (installed.isEmpty()) {
             skip("pg_rewind is not installed, so rewinds cannot be tested; run apt-get install postgresql");
@@ -68,14 +68,14 @@ final class TestPostgresBinaries {
     }
 
     /** Skips the test unless it runs as root, or fails it if {@code CI} is set. */
-    static void requireRoot() throws IOException {
+    public static void requireRoot() throws IOException {
         if (!isRoot()) {
             skip("this test must run as root");
         }
     }
 
     /** Skips the test, or fails it if {@code CI} is set. */
-    static void skip(String reason) {
+    public static void skip(String reason) {
         assertThat(System.getenv("CI")).as(reason).isNull();
         System.out.println("SKIPPED: " + reason);
         assumeTrue(false, reason);
@@ -89,7 +89,7 @@ final class TestPostgresBinaries {
      * Returns the other major versions that the build fetches with {@code -Dpostgres.versions=all}. Empty without that
      * option.
      */
-    static List<Path> otherVersions() throws IOException {
+    public static List<Path> otherVersions() throws IOException {
         Path directory = Path.of("target", "postgresql");
         if (!"all".equals(System.getProperty("postgres.versions"))) {
             return List.of();
@@ -109,12 +109,12 @@ final class TestPostgresBinaries {
     }
 
     /** Returns the command prefix that lets root run PostgreSQL's programs; empty for other users. */
-    static List<String> unprivilegedPrefix() throws IOException {
+    public static List<String> unprivilegedPrefix() throws IOException {
         return isRoot() ? List.of("unshare", "--user", "--") : List.of();
     }
 
     /** Initializes a data directory as a user would, without the agent. */
-    static void initdb(Path binDir, Path data, String username, String password) throws IOException {
+    public static void initdb(Path binDir, Path data, String username, String password) throws IOException {
         Path passwordFile = Files.writeString(data.resolveSibling("password"), password);
         List<String> command = new ArrayList<>(unprivilegedPrefix());
         command.addAll(List.of(binDir.resolve("initdb").toString(), "-D", data.toString(), "-U", username));

@@ -26,6 +26,9 @@ import dev.holdfast.testing.ArchitectureRules;
 @AnalyzeClasses(packages = "dev.holdfast.region", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
+    @ArchTest
+    static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
     /** RE2/J and JsonPath are allowed only to parse patterns in the same way as the observers that evaluate them. */
     private static final String[] PURE_PACKAGES = {
         "java..",

@@ -16,6 +16,9 @@ import dev.holdfast.testing.ArchitectureRules;
 class SharedModelRulesTest {
 
     @ArchTest
+    static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
+    @ArchTest
     static final ArchRule time = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 
     @ArchTest

@@ -1,7 +1,6 @@
 package dev.holdfast.failover.clock;
 
 import dev.holdfast.model.backup.ClockSkewPeriod;
-import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -40,12 +39,8 @@ public record ClockHistory(ClusterId cluster, List<ClockSkewPeriod> periods, Rev
         return view.resource(TYPE, cluster).orElse(new ClockHistory(cluster, List.of(), Revision.NONE));
     }
 
-    /** Returns the periods that affect a restore to the target. */
-    public List<ClockSkewPeriod> affecting(RecoveryTarget target) {
-        return periods.stream()
-                .filter(period -> target.time().filter(period::affects).isPresent())
-                .toList();
-    }
+    /** Returns the periods that affect a restore to the time. */
+public List<ClockSkewPeriod> affecting(Instant time) { return periods.stream().filter(period -> period.affects(time)).toList(); }
 
     /** Returns the period that has not ended, if any. */
     Optional<ClockSkewPeriod> open() {

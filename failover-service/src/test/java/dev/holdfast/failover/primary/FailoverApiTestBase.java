@@ -1,5 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import org.springframework.test.context.ActiveProfiles;
+
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
@@ -8,7 +10,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.availability.AvailabilityRecorder;
-import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -53,22 +54,26 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
                 + "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration,"
                 + "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
 @AutoConfigureMockMvc
+@ActiveProfiles(FailoverApiTestBase.PROFILE)
 @Import(FailoverApiTestBase.InMemoryStoreConfiguration.class)
-abstract class FailoverApiTestBase {
+public abstract class FailoverApiTestBase {
 
-    static final FakeClusters CLUSTERS = new FakeClusters();
-    static final AtomicInteger CLUSTER_COUNTER = new AtomicInteger();
+    /** The Spring profile in which features replace their clients by fakes. */
+    public static final String PROFILE = "fake-agents";
+
+    public static final FakeClusters CLUSTERS = new FakeClusters();
+    public static final AtomicInteger CLUSTER_COUNTER = new AtomicInteger();
 
     @TestConfiguration(proxyBeanMethods = false)
-    static class InMemoryStoreConfiguration {
+    public static class InMemoryStoreConfiguration {
 
         @Bean
-        InMemoryAvailabilityHistory history() {
+        public InMemoryAvailabilityHistory history() {
             return new InMemoryAvailabilityHistory();
         }
 
         @Bean
-        InMemoryClusterStateStore store() {
+        public InMemoryClusterStateStore store() {
             return CLUSTERS.store;
         }
     }
@@ -77,17 +82,8 @@ abstract class FailoverApiTestBase {
     @SuppressWarnings("unused") // Spring reads the field and calls the method of the same name.
     private @Nullable AgentClientFactory agentClientFactory;
 
-    static AgentClientFactory agentClientFactory() {
+    public static AgentClientFactory agentClientFactory() {
         return CLUSTERS.agentClients;
-    }
-
-    @TestBean
-    @SuppressWarnings("unused") // Spring reads the field and calls the method of the same name.
-    private @Nullable JobClient jobClient;
-
-    static JobClient jobClient() {
-        return new JobClient(
-                address -> CLUSTERS.agent(new NodeId(address.endpoint().host())).backups);
     }
 
     @MockitoBean(name = "primaryReconciler")
@@ -97,7 +93,7 @@ abstract class FailoverApiTestBase {
     private Controller<ClusterId> spares;
 
     @Autowired
-    MockMvc mvc;
+    public MockMvc mvc;
 
     @Autowired
     private ClusterStateReplica replica;
@@ -106,10 +102,10 @@ abstract class FailoverApiTestBase {
     private List<Controller<?>> controllers;
 
     private Controller<ClusterId> reconciler;
-    ClusterId db;
+    public ClusterId db;
 
     @DynamicPropertySource
-    static void tokens(DynamicPropertyRegistry registry) {
+    public static void tokens(DynamicPropertyRegistry registry) {
         List<String> scopes = List.of("read", "operate", "admin");
         for (int i = 0; i < scopes.size(); i++) {
             String scope = scopes.get(i);
@@ -121,7 +117,7 @@ abstract class FailoverApiTestBase {
     }
 
     @BeforeEach
-    void declareCluster() {
+    public void declareCluster() {
         // Their writes would change the revision at any time, and tests assert that a rejected request leaves it alone.
         controllers.forEach(Controller::stop);
         db = CLUSTERS.declare("db" + CLUSTER_COUNTER.incrementAndGet());
@@ -136,17 +132,17 @@ abstract class FailoverApiTestBase {
     }
 
     /** Runs the other controllers in the background until the next test starts. */
-    void startControllers() {
+    public void startControllers() {
         controllers.forEach(Controller::start);
     }
 
     @AfterEach
-    void deleteCluster() {
+    public void deleteCluster() {
         reconciler.stop();
         CLUSTERS.delete(db);
     }
 
-    void assertRejected(String command, String body, String rejectionCode, String detail) throws Exception {
+    public void assertRejected(String command, String body, String rejectionCode, String detail) throws Exception {
         postAs("operate", command, body)
                 .andExpect(status().isConflict())
                 .andExpect(content().contentType(MediaType.APPLICATION_PROBLEM_JSON))
@@ -155,45 +151,45 @@ abstract class FailoverApiTestBase {
                 .andExpect(jsonPath("$.detail", containsString(detail)));
     }
 
-    void awaitSteady() {
+    public void awaitSteady() {
         reconcileUntil(() -> CLUSTERS.isFullyRecovered(db));
     }
 
-    void reconcileUntil(BooleanSupplier condition) {
+    public void reconcileUntil(BooleanSupplier condition) {
         CLUSTERS.await(db, () -> {
             reconciler.runOnce();
             return condition.getAsBoolean();
         });
     }
 
-    ResultActions postAs(String scope, String command, String body) throws Exception {
+    public ResultActions postAs(String scope, String command, String body) throws Exception {
         return mvc.perform(withBody(body, withScope(scope, post(path(command)))));
     }
 
-    ResultActions postWithIdempotencyKey(String key, String command, String body) throws Exception {
+    public ResultActions postWithIdempotencyKey(String key, String command, String body) throws Exception {
         return mvc.perform(
                 withBody(body, withScope("operate", post(path(command)))).header("Idempotency-Key", key + "-" + db));
     }
 
-    static MockHttpServletRequestBuilder withBody(String body, MockHttpServletRequestBuilder request) {
+    public static MockHttpServletRequestBuilder withBody(String body, MockHttpServletRequestBuilder request) {
         return body.isEmpty()
                 ? request
                 : request.contentType(MediaType.APPLICATION_JSON).content(body);
     }
 
-    String path(String suffix) {
+    public String path(String suffix) {
         return "/api/v1/clusters/" + db + suffix;
     }
 
-    String etag() {
+    public String etag() {
         return "\"" + CLUSTERS.primary(db).version() + "\"";
     }
 
-    static Revision revision() {
+    public static Revision revision() {
         return CLUSTERS.store.read(StateView::revision);
     }
 
-    static MockHttpServletRequestBuilder withScope(String scope, MockHttpServletRequestBuilder request) {
+    public static MockHttpServletRequestBuilder withScope(String scope, MockHttpServletRequestBuilder request) {
         return request.header("Authorization", "Bearer " + scope + "-token");
     }
 }

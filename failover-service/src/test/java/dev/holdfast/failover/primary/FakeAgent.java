@@ -1,5 +1,10 @@
 package dev.holdfast.failover.primary;
 
+import java.util.Collection;
+
+import java.time.InstantSource;
+
+
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -48,15 +53,15 @@ import org.springframework.web.client.ResourceAccessException;
  * A fake agent and database that executes commands immediately. Real replication behavior is covered by the simulation
  * and by tests with real agents.
  */
-final class FakeAgent implements AgentApi {
+public final class FakeAgent implements AgentApi {
 
     private final ClusterId cluster;
     private final Map<NodeId, FakeAgent> peers;
-    final NodeId node;
-    final List<AgentCommand> receivedCommands = new ArrayList<>();
+    public final NodeId node;
+    public final List<AgentCommand> receivedCommands = new ArrayList<>();
     private final Queue<CompletableFuture<Boolean>> slowQueries = new ConcurrentLinkedQueue<>();
-    volatile boolean unreachable;
-    PostgresState state = PostgresState.ABSENT;
+    public volatile boolean unreachable;
+    public PostgresState state = PostgresState.ABSENT;
     private Optional<PostgresRole> role = Optional.empty();
     private FencingToken accepted = new FencingToken(0, 0);
     private Promotable promotable = Promotable.NO;
@@ -65,41 +70,44 @@ final class FakeAgent implements AgentApi {
     private long flushLsn;
     private long forkedAt;
     private @Nullable NodeId upstream;
-    SyncQuorum syncQuorum = SyncQuorum.NONE;
+    public SyncQuorum syncQuorum = SyncQuorum.NONE;
     private long sequence;
     private @Nullable FencingToken clonedBy;
     private @Nullable String lastRestartId;
-    boolean failsRestart;
+    public boolean failsRestart;
 
     /** Whether a standby stops reporting an upstream that has crashed. */
-    boolean detectsUpstreamCrash;
+    public boolean detectsUpstreamCrash;
 
     /** The result of every consistency check on this node. */
-    String checkResult = "10";
+    public String checkResult = "10";
 
-    String rejectedParameter = "";
+    public String rejectedParameter = "";
 
     /** Settings that were edited in the configuration files and require a restart. */
-    List<String> editedSettings = List.of();
+    public List<String> editedSettings = List.of();
 
     private Map<String, String> parameters = Map.of();
     private String sharedBuffers = "";
-    final Set<String> slots = new HashSet<>();
+    public final Set<String> slots = new HashSet<>();
     private Optional<NodeParameters.RejectedParameters> rejected = Optional.empty();
 
     /** The remaining lease time. */
-    Optional<Duration> lease = Optional.empty();
+    public Optional<Duration> lease = Optional.empty();
 
-    final FakeBackupAgent backups;
+    /** The timeline of the data that a restore has staged, by job. */
+    public final Map<UUID, Integer> staged = new ConcurrentHashMap<>();
+
+    public final InstantSource clock;
 
     /** The restore job that produced the data, which only a clone copies; empty for the original database. */
-    Optional<UUID> restoredBy = Optional.empty();
+    public Optional<UUID> restoredBy = Optional.empty();
 
     /** Commands of these types fail. */
-    final Set<Class<? extends CommandAction>> failingCommands = ConcurrentHashMap.newKeySet();
+    public final Set<Class<? extends CommandAction>> failingCommands = ConcurrentHashMap.newKeySet();
 
-    FakeAgent(ClusterId cluster, NodeId node, Map<NodeId, FakeAgent> peers, FakeBackupAgent.Repository repository) {
-        this.backups = new FakeBackupAgent(this, repository);
+    public FakeAgent(ClusterId cluster, NodeId node, Map<NodeId, FakeAgent> peers, InstantSource clock) {
+        this.clock = clock;
         this.cluster = cluster;
         this.node = node;
         this.peers = peers;
@@ -151,51 +159,56 @@ final class FakeAgent implements AgentApi {
     }
 
     /** Simulates a client write of this many bytes. */
-    void write(long bytes) {
+    public void write(long bytes) {
         synchronized (peers) {
             flushLsn += bytes;
         }
     }
 
     /** Responds to the next status queries of the API only when the returned future is completed. */
-    CompletableFuture<Boolean> delayNextQueries(int count) {
+    public CompletableFuture<Boolean> delayNextQueries(int count) {
         CompletableFuture<Boolean> release = new CompletableFuture<>();
         slowQueries.addAll(Collections.nCopies(count, release));
         return release;
     }
 
-    void crash() {
+    public void crash() {
         synchronized (peers) {
             unreachable = true;
             state = PostgresState.CRASHED;
         }
     }
 
-    void reconnect() {
+    public void reconnect() {
         synchronized (peers) {
             unreachable = false;
         }
     }
 
-    boolean isArchiving() {
+    /** Returns the agents of the cluster, including this one. */
+    public Collection<FakeAgent> peers() {
+        return peers.values();
+    }
+
+    public boolean isArchiving() {
         synchronized (peers) {
             return BackupSettings.ARCHIVE_COMMAND.equals(parameters.get("archive_command"));
         }
     }
 
-    List<AgentCommand> commands() {
+    public List<AgentCommand> commands() {
         synchronized (peers) {
             return List.copyOf(receivedCommands);
         }
     }
 
-    boolean isPrimary() {
+    public boolean isPrimary() {
         synchronized (peers) {
             return state == PostgresState.RUNNING && role.equals(Optional.of(PostgresRole.PRIMARY));
         }
     }
 
-    boolean isFollowing(FakeAgent primary) {
+    public boolean isFollowing(FakeAgent primary) {
         synchronized (peers) {
             return state == PostgresState.RUNNING && primary.node.equals(upstream);
         }
@@ -285,7 +298,7 @@ final class FakeAgent implements AgentApi {
 
     private boolean install(CommandAction.Restore restore) {
         if (!restoredBy.equals(Optional.of(restore.job()))) {
-            Integer stagedTimeline = state == PostgresState.RUNNING ? null : backups.staged.remove(restore.job());
+            Integer stagedTimeline = state == PostgresState.RUNNING ? null : staged.remove(restore.job());
             if (stagedTimeline == null) {
                 return false;
             }
@@ -391,7 +404,7 @@ final class FakeAgent implements AgentApi {
         return new AgentReport.Sender(syncQuorum, Lsn.ZERO, flushed);
     }
 
-    void requireReachable() {
+    public void requireReachable() {
         if (unreachable) {
             throw new ResourceAccessException(node + " is unreachable");
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.client.HookClientFactory;
@@ -52,7 +53,7 @@ import java.util.function.LongFunction;
 import org.springframework.web.client.RestClient;
 
 /** Clusters of three nodes, a to c, with an in-memory store and fake agents. */
-final class FakeClusters {
+public final class FakeClusters {
 
     private static final FailoverPolicy POLICY = new FailoverPolicy(
             FailoverPolicy.Durability.QUORUM,
@@ -85,31 +86,31 @@ final class FakeClusters {
             .build();
 
     private volatile Duration clockOffset = Duration.ZERO;
-    final InMemoryClusterStateStore store = new InMemoryClusterStateStore(this::now);
+    public final InMemoryClusterStateStore store = new InMemoryClusterStateStore(this::now);
     private final Map<NodeId, FakeAgent> agents = new ConcurrentHashMap<>();
-    final HookClientFactory web = new HookClientFactory(
+    public final HookClientFactory web = new HookClientFactory(
             new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient,
             SecretFiles.NONE);
-    final AgentClientFactory agentClients =
+    public final AgentClientFactory agentClients =
             address -> agent(new NodeId(address.endpoint().host()));
 
     /** Returns the store's time: the system time plus the offset. */
-    Instant now() {
+    public Instant now() {
         return InstantSource.system().instant().plus(clockOffset);
     }
 
     /** Moves the store's clock forward. */
-    void advanceClock(Duration time) {
+    public void advanceClock(Duration time) {
         clockOffset = clockOffset.plus(time);
     }
 
     /** Declares a cluster whose nodes are healthy and have no data. */
-    ClusterId declare(String name) {
+    public ClusterId declare(String name) {
         ClusterId cluster = new ClusterId(name);
         List<NodeId> nodes = nodes(cluster);
         Map<NodeId, FakeAgent> peers = new HashMap<>();
-        FakeBackupAgent.Repository repository = new FakeBackupAgent.Repository(this::now);
-        nodes.forEach(node -> peers.put(node, new FakeAgent(cluster, node, peers, repository)));
+        
+        nodes.forEach(node -> peers.put(node, new FakeAgent(cluster, node, peers, this::now)));
         agents.putAll(peers);
         declare(cluster, POSTGRES);
         putHealthyNodes(cluster);
@@ -117,13 +118,13 @@ final class FakeClusters {
     }
 
     /** Declares a deleted cluster again. Its databases have kept running. */
-    void redeclare(ClusterId cluster) {
+    public void redeclare(ClusterId cluster) {
         declareParameters(cluster, Map.of());
         putHealthyNodes(cluster);
     }
 
     /** Declares a webhook cluster whose nodes are healthy. */
-    ClusterId declareWebhookCluster(String name, WebhookSettings webhook) {
+    public ClusterId declareWebhookCluster(String name, WebhookSettings webhook) {
         ClusterId cluster = new ClusterId(name);
         declare(cluster, StoreFixtures.withWebhook(HTTP, webhook));
         putHealthyNodes(cluster);
@@ -131,7 +132,7 @@ final class FakeClusters {
     }
 
     /** Declares an N+1 cluster with healthy nodes, of which c is the spare. */
-    ClusterId declareWithSpare(String name) {
+    public ClusterId declareWithSpare(String name) {
         ClusterId cluster = new ClusterId(name);
         declare(cluster, HTTP.withSpares(Optional.of(SpareSettings.DEFAULT)));
         putHealthyNodes(cluster);
@@ -165,7 +166,7 @@ final class FakeClusters {
     }
 
     /** Sets the cluster's failover hooks. */
-    void setHooks(ClusterId cluster, List<FailoverHook> hooks) {
+    public void setHooks(ClusterId cluster, List<FailoverHook> hooks) {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(cluster));
             Cluster declared = change.cluster(cluster).orElseThrow();
@@ -180,27 +181,27 @@ final class FakeClusters {
     }
 
     /** Sets the cluster's PostgreSQL parameters. */
-    void declareParameters(ClusterId cluster, Map<String, String> parameters) {
+    public void declareParameters(ClusterId cluster, Map<String, String> parameters) {
         declare(cluster, POSTGRES.withParameters(parameters));
     }
 
-    void declareParameters(
+    public void declareParameters(
             ClusterId cluster, Map<String, String> parameters, PostgresClusterSpec.PrimaryUpdateStrategy strategy) {
         declare(cluster, POSTGRES.withParameters(parameters).withPrimaryUpdateStrategy(strategy));
     }
 
     /** Sets the cluster's roles and its {@code pg_hba.conf} records. */
-    void declareObjects(ClusterId cluster, Map<String, RoleSpec> roles, List<String> hba) {
+    public void declareObjects(ClusterId cluster, Map<String, RoleSpec> roles, List<String> hba) {
         declare(cluster, POSTGRES.withRoles(roles).withHba(hba));
     }
 
     /** Sets the cluster's backups and how it gets its first database. */
-    void declareBackups(ClusterId cluster, Optional<BackupSettings> backup, PostgresClusterSpec.Bootstrap bootstrap) {
+    public void declareBackups(ClusterId cluster, Optional<BackupSettings> backup, PostgresClusterSpec.Bootstrap bootstrap) {
         declare(cluster, POSTGRES.withBackup(backup).withBootstrap(bootstrap));
     }
 
     /** Switches the cluster to async durability, in which the primary acknowledges writes under a lease. */
-    void declareAsync(ClusterId cluster) {
+    public void declareAsync(ClusterId cluster) {
         FailoverPolicy policy = new FailoverPolicy(
                 FailoverPolicy.Durability.ASYNC,
                 POLICY.synchronousStandbys(),
@@ -216,7 +217,7 @@ final class FakeClusters {
     }
 
     /** Sets the timeouts for fencing, promotion and verification, which are 1 s by default. */
-    void setPhaseTimeouts(ClusterId cluster, Duration timeout) {
+    public void setPhaseTimeouts(ClusterId cluster, Duration timeout) {
         FailoverPolicy.Timing base = POLICY.timing();
         FailoverPolicy policy = POLICY.withTiming(new FailoverPolicy.Timing(
                 base.freshness(),
@@ -231,7 +232,7 @@ final class FakeClusters {
     }
 
     /** Sets the consistency checks that run after a failover. */
-    void declareChecks(ClusterId cluster, List<ConsistencyCheck> checks) {
+    public void declareChecks(ClusterId cluster, List<ConsistencyCheck> checks) {
         FailoverPolicy policy = new FailoverPolicy(
                 POLICY.durability(),
                 POLICY.synchronousStandbys(),
@@ -246,7 +247,7 @@ final class FakeClusters {
         declare(cluster, POSTGRES.withFailover(policy));
     }
 
-    void setAdminState(NodeId node, AdminState state) {
+    public void setAdminState(NodeId node, AdminState state) {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.NODE_ADMIN_STATE_CHANGED)
                     .about(change.node(node).orElseThrow().cluster(), node));
@@ -254,7 +255,7 @@ final class FakeClusters {
         });
     }
 
-    void delete(ClusterId cluster) {
+    public void delete(ClusterId cluster) {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DELETED).about(cluster));
             change.delete(cluster);
@@ -263,7 +264,7 @@ final class FakeClusters {
     }
 
     /** Declares an active-active cluster without nodes. */
-    ClusterId declareActiveActive(String name) {
+    public ClusterId declareActiveActive(String name) {
         ClusterId cluster = new ClusterId(name);
         declare(cluster, HTTP);
         return cluster;
@@ -280,11 +281,11 @@ final class FakeClusters {
         });
     }
 
-    static List<NodeId> nodes(ClusterId cluster) {
+    public static List<NodeId> nodes(ClusterId cluster) {
         return List.of(node(cluster, "a"), node(cluster, "b"), node(cluster, "c"));
     }
 
-    static NodeId node(ClusterId cluster, String letter) {
+    public static NodeId node(ClusterId cluster, String letter) {
         return new NodeId(cluster + "-" + letter);
     }
 
@@ -303,15 +304,15 @@ final class FakeClusters {
                 Revision.NONE);
     }
 
-    FakeAgent agent(NodeId node) {
+    public FakeAgent agent(NodeId node) {
         return Objects.requireNonNull(agents.get(node));
     }
 
-    FakeAgent agent(ClusterId cluster, String letter) {
+    public FakeAgent agent(ClusterId cluster, String letter) {
         return agent(node(cluster, letter));
     }
 
-    void setVerdict(ClusterId cluster, NodeId node, HealthStatus status) {
+    public void setVerdict(ClusterId cluster, NodeId node, HealthStatus status) {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.NODE_BECAME_HEALTHY).about(cluster, node));
             return change.put(new NodeHealth(
@@ -326,32 +327,32 @@ final class FakeClusters {
         });
     }
 
-    Optional<ClusterPrimary> findPrimary(ClusterId cluster) {
+    public Optional<ClusterPrimary> findPrimary(ClusterId cluster) {
         return store.read(view -> view.primary(cluster));
     }
 
-    ClusterPrimary primary(ClusterId cluster) {
+    public ClusterPrimary primary(ClusterId cluster) {
         return findPrimary(cluster).orElseThrow();
     }
 
-    FailoverPhase phase(ClusterId cluster) {
+    public FailoverPhase phase(ClusterId cluster) {
         return primary(cluster).record().phase();
     }
 
     /** Queries every agent and then submits an operator request. */
-    FailoverCommands.Outcome request(ClusterId cluster, LongFunction<OperatorRequest> request) {
+    public FailoverCommands.Outcome request(ClusterId cluster, LongFunction<OperatorRequest> request) {
         FailoverCommands commands = new FailoverCommands(store, new ClusterAgentClient(agentClients, System::nanoTime));
         ClusterAgentClient.StatusResponses responses = commands.queryAgents(cluster);
         return store.change(change -> commands.applyRequest(
                 change, cluster, responses, new FailoverCommands.RequestTemplate(Optional.empty(), request)));
     }
 
-    long epoch(ClusterId cluster) {
+    public long epoch(ClusterId cluster) {
         return primary(cluster).record().fencingToken().epoch();
     }
 
     /** Returns whether the cluster is steady and both standbys are in the guaranteed quorum. */
-    boolean isFullyRecovered(ClusterId cluster) {
+    public boolean isFullyRecovered(ClusterId cluster) {
         return findPrimary(cluster)
                 .filter(requirePrimary -> requirePrimary.record().phase() == FailoverPhase.STEADY
                         && requirePrimary
@@ -365,7 +366,7 @@ final class FakeClusters {
     }
 
     /** Returns the cluster's events, oldest first. */
-    List<JournalEvent> events(ClusterId cluster) {
+    public List<JournalEvent> events(ClusterId cluster) {
         JournalFilter all = JournalFilter.ALL;
         JournalFilter filter = new JournalFilter(
                 all.types(), all.region(), Optional.of(cluster), all.node(), all.actor(), all.from(), all.to());
@@ -373,11 +374,11 @@ final class FakeClusters {
                 .reversed();
     }
 
-    List<EventType> eventTypes(ClusterId cluster) {
+    public List<EventType> eventTypes(ClusterId cluster) {
         return events(cluster).stream().map(event -> event.entry().type()).toList();
     }
 
-    void await(ClusterId cluster, BooleanSupplier condition) {
+    public void await(ClusterId cluster, BooleanSupplier condition) {
         long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {

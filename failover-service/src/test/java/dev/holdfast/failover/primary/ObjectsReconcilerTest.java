@@ -1,5 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.failover.backup.RecoveryApiTestBase;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.Condition;

@@ -1,5 +1,11 @@
 package dev.holdfast.agent.config;
 
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+import org.springframework.context.annotation.FilterType;
+
+import org.springframework.context.annotation.ComponentScan.Filter;
+
 import dev.holdfast.agent.clock.StoreClock;
 import dev.holdfast.agent.command.AgentRecordFile;
 import dev.holdfast.agent.command.CommandExecutor;
@@ -63,14 +69,10 @@ import org.springframework.web.client.RestClient;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = AgentConfiguration.HOST, havingValue = "false", matchIfMissing = true)
 @EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class, ZoneSettings.class})
-@ComponentScan({
-    "dev.holdfast.agent.backup",
-    "dev.holdfast.agent.clock",
-    "dev.holdfast.agent.control",
-    "dev.holdfast.agent.objects",
-    "dev.holdfast.agent.probe",
-    "dev.holdfast.agent.upgrade"
-})
+@ComponentScan(basePackages = "dev.holdfast.agent",
+excludeFilters = {
+@Filter(type = FilterType.REGEX, pattern = "dev\\.holdfast\\.agent\\.(config|instance)\\..*"),
+@Filter(SpringBootApplication.class)})
 class AgentConfiguration {
 
     /** The property that selects host mode. */

@@ -10,6 +10,9 @@ import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.platform", importOptions = ArchitectureRules.MainClasses.class)
 class PlatformCoreRulesTest {
+
+    @ArchTest
+    static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
     @ArchTest
     static final ArchRule clocksAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 

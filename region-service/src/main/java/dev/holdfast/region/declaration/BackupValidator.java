@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.backup.BackupLocation;
-import dev.holdfast.api.backup.RepositoryCredentials;
+import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.api.secret.RepositoryCredentials;
 import dev.holdfast.model.backup.BackupEngine;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSchedule;

@@ -1,6 +1,6 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupRetention;

@@ -1,7 +1,7 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.ClusterView;
-import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;

@@ -1,4 +1,4 @@
-/** Backup settings, the contents of a repository, and the rules for recovery and retention. */
+/** The declaration of backups, which is part of the declaration of a cluster. */
 @NullMarked
 package dev.holdfast.model.backup;
 

@@ -1,5 +1,7 @@
 package dev.holdfast.api.json;
 
+import dev.holdfast.testing.SourceTree;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -47,14 +49,16 @@ public final class StoredFormat {
 
     private StoredFormat() {}
 
-    /** Compares the shape of {@code type} with {@code src/test/resources/formats/<name>.txt} in the current module. */
+    /** Compares the shape of {@code type} with {@code src/test/resources/formats/<name>.txt} beside the calling test. */
     public static void verify(String name, Class<?> type) {
         verify(name, Map.of(name, type));
     }
 
     /** Compares several documents, keyed by where they are stored, with one golden file. */
     public static void verify(String name, Map<String, ? extends Type> documents) {
-        Path file = Path.of("src/test/resources/formats", name + ".txt");
+        Class<?> test = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass).filter(type -> type != StoredFormat.class).findFirst()).orElseThrow();
+Path file = SourceTree.of(test).directory().resolve("test/resources/formats", name + ".txt");
         String actual = describe(documents);
         try {
             if (Boolean.getBoolean(WRITE_PROPERTY)) {

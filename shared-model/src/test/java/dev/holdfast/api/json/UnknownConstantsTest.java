@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.agent.PostgresState;
-import dev.holdfast.api.backup.JobStatus;
-import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.host.InstanceReport;
-import dev.holdfast.model.backup.BackupDefect;
-import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.ProbeOutcome;
@@ -44,12 +40,8 @@ class UnknownConstantsTest {
             Promotable.NO,
             CommandOutcome.FAILED,
             ReplicationSlot.Kind.PHYSICAL,
-            JobStatus.State.RUNNING,
             InstanceReport.State.RESTARTING,
-            PortState.NOT_LISTENING,
-            RepositoryListing.State.IN_PROGRESS,
-            BackupIntegrity.CORRUPT,
-            BackupDefect.Kind.FAILED_VERIFICATION);
+            PortState.NOT_LISTENING);
 
     @ParameterizedTest
     @FieldSource("FALLBACKS")

@@ -1,5 +1,7 @@
 package dev.holdfast.api.openapi;
 
+import dev.holdfast.testing.SourceTree;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -45,14 +47,9 @@ class ReleasedContractsTest {
     @Test
     void protocolFeedAndStoredFormatsAreCompatible() throws IOException {
         SortedMap<String, String> formats = new TreeMap<>();
-        for (Path parent : List.of(Path.of(".."), Path.of("../platform"))) {
-            for (Path module : list(parent)) {
-                for (Path file : list(module.resolve("src/test/resources/formats"))) {
-                    String name = file.getFileName().toString().replace(".txt", "");
-                    read(file).forEach((path, type) -> formats.put(name + " " + path, type));
-                }
-            }
-        }
+        for (SourceTree tree : SourceTree.all()) { for (Path file : tree.files("test/resources/formats")) {
+String name = file.getFileName().toString().replace(".txt", "");
+read(file).forEach((path, type) -> formats.put(name + " " + path, type)); } }
 
         assertCompatible("formats", formats, _ -> false, List.of());
     }

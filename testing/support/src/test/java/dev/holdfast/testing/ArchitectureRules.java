@@ -112,7 +112,23 @@ public final class ArchitectureRules {
     public static final ArchRule NO_PACKAGE_CYCLES =
             slices().matching("dev.holdfast.(**)").should().beFreeOfCycles();
 
+    /** No class in {@code features/} is used by one outside it. */
+    public static final ArchRule CORE_IMPORTS_NO_FEATURE = noClasses()
+            .that(DescribedPredicate.not(inFeature("")))
+            .should()
+            .dependOnClassesThat(inFeature(""));
+
     private ArchitectureRules() {}
+
+    /** Matches the production classes of one feature, or of all if the name is empty. */
+    public static DescribedPredicate<JavaClass> inFeature(String name) {
+        Set<String> packages = SourceTree.all().stream()
+                .filter(tree -> tree.directory().startsWith(SourceTree.FEATURES.resolve(name)))
+                .flatMap(tree -> tree.files("main/java").stream().map(tree.directory().resolve("main/java")::relativize))
+                .map(file -> String.valueOf(file.getParent()).replace('/', '.'))
+                .collect(Collectors.toSet());
+        return describe("are in features/" + name, type -> packages.contains(type.getPackageName()));
+    }
 
     /** Services share only {@code shared-model} and the platform, and communicate over HTTP. */
     public static ArchRule importsNoOtherServiceThan(String own) {

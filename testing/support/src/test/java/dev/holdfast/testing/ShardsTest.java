@@ -16,15 +16,14 @@ import org.junit.jupiter.api.Test;
 /** Checks {@code .ci/shards} and {@code .ci/scenarios} against the test sources and the README. */
 class ShardsTest {
 
-    private static final Path ROOT = Path.of("..", "..");
-    private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
+    private static final Path ROOT = SourceTree.ROOT;
     private static final Pattern SYSTEM_TAG = Pattern.compile("@[\\w.]*Tag\\(\"(system|sampled)\"\\)");
     private static final Pattern SUPERCLASS = Pattern.compile("\\bclass \\w+\\s+extends (\\w+)");
     private static final Pattern FEATURE_ROW = Pattern.compile("(?m)^\\| \\[([^]]+)]");
 
     private static final List<TestSource> SOURCES = new ArrayList<>();
 
-    private record TestSource(Path module, String name, String text) {
+    private record TestSource(String module, String name, String text) {
 
         boolean hasSystemTests() {
             Matcher superclass = SUPERCLASS.matcher(text);
@@ -49,19 +48,9 @@ class ShardsTest {
 
     @BeforeAll
     static void readSources() throws IOException {
-        Matcher modules = MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")));
-        while (modules.find()) {
-            Path module = ROOT.resolve(modules.group(1));
-            if (!Files.isDirectory(module.resolve("src/test/java"))) {
-                continue;
-            }
-            try (Stream<Path> files = Files.walk(module.resolve("src/test/java"))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    String name = file.getFileName().toString().replace(".java", "");
-                    SOURCES.add(new TestSource(module, name, Files.readString(file)));
-                }
-            }
-        }
+        for (SourceTree tree : SourceTree.all()) { for (Path file : tree.files("test/java")) {
+String name = file.getFileName().toString().replace(".java", "");
+SOURCES.add(new TestSource(tree.module(), name, Files.readString(file))); } }
     }
 
     @Test

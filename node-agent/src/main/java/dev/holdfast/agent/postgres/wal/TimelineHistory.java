@@ -1,7 +1,7 @@
 package dev.holdfast.agent.postgres.wal;
 
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
 import java.util.ArrayList;

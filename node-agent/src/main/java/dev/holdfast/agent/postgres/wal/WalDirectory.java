@@ -2,8 +2,7 @@ package dev.holdfast.agent.postgres.wal;
 
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.model.backup.BackupCatalog;
-import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.WalPosition;
@@ -338,7 +337,7 @@ public final class WalDirectory {
 
     /** Returns the name of the segment that contains the position. */
     public static String segmentName(long timeline, long position, long segmentSize) {
-        return BackupCatalog.segmentName(timeline, Long.divideUnsigned(position, segmentSize), segmentSize);
+        return Timeline.segmentName(timeline, Long.divideUnsigned(position, segmentSize), segmentSize);
     }
 
     /** Returns whether the file is a segment that ends before the position. */

@@ -1,5 +1,7 @@
 package dev.holdfast.testing.reference;
 
+import dev.holdfast.testing.SourceTree;
+
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -37,27 +39,12 @@ import org.jspecify.annotations.Nullable;
  */
 record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees trees) {
 
-    static final Path ROOT = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
-            .filter(directory -> Files.exists(directory.resolve("mvnw")))
-            .findFirst()
-            .orElseThrow();
+    static final Path ROOT = SourceTree.ROOT;
 
-    private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Set<String> NOT_SHIPPED = Set.of("testing", "benchmarks", "quickstart-launcher");
 
     /** Returns the directories of the modules that make up the services. */
-    static List<String> modules() throws IOException {
-        return allModules()
-                .filter(module ->
-                        !NOT_SHIPPED.contains(Path.of(module).getName(0).toString()))
-                .toList();
-    }
-
-    private static Stream<String> allModules() throws IOException {
-        return MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")))
-                .results()
-                .map(match -> match.group(1));
-    }
+    static List<String> modules() { return SourceTree.all().stream().map(SourceTree::module).distinct().filter(module -> !NOT_SHIPPED.contains(Path.of(module).getName(0).toString())).toList(); }
 
     /** Parses the production code of the services. */
     static List<SourceFile> parseAll() throws IOException {
@@ -65,31 +52,16 @@ record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees t
     }
 
     /** Returns the module of each production source file of these modules, in a stable order. */
-    static Map<Path, String> mainSources(List<String> modules) throws IOException {
-        Map<Path, String> sources = new LinkedHashMap<>();
-        for (String module : modules) {
-            try (Stream<Path> paths = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
-                paths.filter(path -> path.toString().endsWith(".java"))
-                        .sorted()
-                        .forEach(path -> sources.put(path, module));
-            }
-        }
-        return sources;
+    static Map<Path, String> mainSources(List<String> modules) {
+Map<Path, String> sources = new LinkedHashMap<>();
+SourceTree.all().stream().filter(tree -> modules.contains(tree.module())).forEach(tree -> tree.files("main/java").forEach(path -> sources.put(path, tree.module())));
+return sources;
     }
 
     /** Parses the files that declare these types. */
     static List<SourceFile> parse(Collection<Class<?>> types) throws IOException {
-        List<String> candidates = allModules().toList();
         Map<Path, String> modules = new LinkedHashMap<>();
-        for (Class<?> type : types) {
-            String name = type.getNestHost().getName().replace('.', '/') + ".java";
-            Map.Entry<Path, String> file = candidates.stream()
-                    .flatMap(module -> Stream.of("src/main/java", "src/test/java")
-                            .map(sources -> Map.entry(ROOT.resolve(module, sources, name), module)))
-                    .filter(candidate -> Files.exists(candidate.getKey()))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("no module has the source of " + type));
-            modules.put(file.getKey(), file.getValue());
+for (Class<?> type : types) { SourceTree tree = SourceTree.of(type); tree.sourcesOf(type).forEach(file -> modules.put(file, tree.module()));
         }
         return parse(modules);
     }

@@ -1,0 +1,77 @@
+package dev.holdfast.agent.backup;
+
+import java.util.List;
+
+import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.clock.StoreClock;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Configures WAL archiving and backup jobs. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(BackupToolSettings.class)
+class BackupJobConfiguration {
+
+    private static final Duration RESPONSE_WAIT = Duration.ofSeconds(1);
+
+    /** Twice this is less than the time for which failover-service and the gateway wait for a response. */
+    private static final Duration LISTING_WAIT = Duration.ofSeconds(12);
+
+    @Bean
+    Repositories repositories(PostgresEngine engine, BackupToolSettings settings, StoreClock clock) {
+        return new Repositories(engine.localServer(), engine.binaries(), settings.pgbackrest(), clock::now);
+    }
+
+    @Bean
+    SharedListings sharedListings(Repositories repositories, CommitSampler commits, InstantSource clock) {
+        return new SharedListings(repositories::open, commits::addCommits, clock, System::nanoTime, LISTING_WAIT);
+    }
+
+    @Bean
+    WalArchive walArchive(PostgresEngine engine, Repositories repositories, StoreClock clock) {
+        return new WalArchive(engine.localServer(), repositories, clock::now);
+    }
+
+    @Bean
+    TablespaceMonitor tablespaceMonitor(PostgresEngine engine, Repositories repositories, StoreClock clock) {
+        return new TablespaceMonitor(engine.localServer(), repositories, clock::now);
+    }
+
+    @Bean
+    CommitSampler commitSampler(PostgresEngine engine) throws IOException {
+        ArchivedWal.deleteLeftovers(engine.localServer().settings().backupDirectory());
+        return new CommitSampler(engine.localServer(), engine.binaries());
+    }
+
+    @Bean
+    RestorePreview restorePreview(PostgresEngine engine, BackupToolSettings settings) {
+        return new RestorePreview(engine, settings.previewPort());
+    }
+
+    @Bean
+    BackupJobs backupJobs(
+            CommandExecutor executor,
+            PostgresEngine engine,
+            Repositories repositories,
+            WalArchive archive,
+            RestorePreview preview,
+            CommitSampler commits,
+            TablespaceMonitor tablespaces, List<CopyCleanup> cleanups, StoreClock clock) {
+        return new BackupJobs(
+                new BackupTasks(
+                        executor.record().cluster(),
+                        engine,
+                        repositories,
+                        archive,
+                        preview,
+                        commits,
+                        tablespaces, cleanups, clock),
+                RESPONSE_WAIT);
+    }
+}
