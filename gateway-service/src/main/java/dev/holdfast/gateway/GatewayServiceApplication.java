@@ -1,6 +1,6 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.gateway.accesslog.NonBlockingConsole;
+import dev.holdfast.gateway.http.accesslog.NonBlockingConsole;
 import dev.holdfast.gateway.control.ControlPlane;
 import dev.holdfast.gateway.settings.SpringCloudGatewayProperties;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;

@@ -1,10 +1,10 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.gateway.hints.HintSender;
-import dev.holdfast.gateway.hints.HintSettings;
+import dev.holdfast.gateway.balancing.hints.HintSender;
+import dev.holdfast.gateway.balancing.hints.HintSettings;
 import dev.holdfast.gateway.settings.NanoClock;
-import dev.holdfast.gateway.tls.InternalClients;
+import dev.holdfast.gateway.http.tls.InternalClients;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.discovery.ServiceDirectory;
 import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;

@@ -1,15 +1,15 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.feed.RoutingState;
-import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.balancing.activity.GatewayMeters;
+import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.balancing.ejection.OutlierDetector;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
-import dev.holdfast.gateway.hints.HintSender;
+import dev.holdfast.gateway.balancing.hints.HintSender;
 import dev.holdfast.gateway.routing.ClusterNodes;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
-import dev.holdfast.gateway.snapshot.SnapshotFile.Snapshot;
+import dev.holdfast.gateway.routing.snapshot.SnapshotFile.Snapshot;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;

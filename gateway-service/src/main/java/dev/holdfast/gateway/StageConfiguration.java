@@ -1,15 +1,15 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.feed.RoutingState;
-import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.cache.CacheLimits;
-import dev.holdfast.gateway.cache.ResponseCache;
-import dev.holdfast.gateway.feed.RoutingFeedClient;
-import dev.holdfast.gateway.mirror.MirrorStage;
+import dev.holdfast.gateway.balancing.activity.GatewayMeters;
+import dev.holdfast.gateway.forwarding.cache.CacheLimits;
+import dev.holdfast.gateway.forwarding.cache.ResponseCache;
+import dev.holdfast.gateway.routing.feed.RoutingFeedClient;
+import dev.holdfast.gateway.forwarding.mirror.MirrorStage;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
-import dev.holdfast.gateway.stage.StageClocks;
+import dev.holdfast.gateway.http.stage.StageClocks;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;

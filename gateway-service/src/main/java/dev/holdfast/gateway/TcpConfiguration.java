@@ -1,6 +1,6 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.gateway.hints.HintSender;
+import dev.holdfast.gateway.balancing.hints.HintSender;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.tcp.TcpProxy;

@@ -31,7 +31,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule routingAndRetryArePure = classes()
             .that()
-            .resideInAnyPackage("dev.holdfast.gateway.routing", "dev.holdfast.gateway.retry")
+            .resideInAnyPackage("dev.holdfast.gateway.routing", "dev.holdfast.gateway.balancing.retry")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -40,7 +40,7 @@ class ArchitectureTest {
                     "dev.holdfast.model..",
                     "dev.holdfast.api.feed",
                     "dev.holdfast.gateway.routing",
-                    "dev.holdfast.gateway.retry");
+                    "dev.holdfast.gateway.balancing.retry");
 
     @ArchTest
     static final ArchRule deciderAndCandidatesArePure = classes()
@@ -85,28 +85,7 @@ class ArchitectureTest {
     static final ArchRule dataPlaneDoesNotDependOnControlPlane = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.holdfast.gateway.accesslog",
-                    "dev.holdfast.gateway.activity",
-                    "dev.holdfast.gateway.balancing",
-                    "dev.holdfast.gateway.client",
-                    "dev.holdfast.gateway.compression",
-                    "dev.holdfast.gateway.distance",
-                    "dev.holdfast.gateway.ejection",
-                    "dev.holdfast.gateway.feed",
-                    "dev.holdfast.gateway.forwarding",
-                    "dev.holdfast.gateway.hints",
-                    "dev.holdfast.gateway.http",
-                    "dev.holdfast.gateway.transport",
-                    "dev.holdfast.gateway.warmup",
-                    "dev.holdfast.gateway.workaround",
-                    "dev.holdfast.gateway.overload",
-                    "dev.holdfast.gateway.ratelimit",
-                    "dev.holdfast.gateway.retry",
-                    "dev.holdfast.gateway.routing",
-                    "dev.holdfast.gateway.rules",
-                    "dev.holdfast.gateway.snapshot",
-                    "dev.holdfast.gateway.tcp",
-                    "dev.holdfast.gateway.tcp.route")
+                    "dev.holdfast.gateway.balancing..", "dev.holdfast.gateway.client..", "dev.holdfast.gateway.forwarding..", "dev.holdfast.gateway.http..", "dev.holdfast.gateway.routing..", "dev.holdfast.gateway.tcp..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.holdfast.gateway.control..");

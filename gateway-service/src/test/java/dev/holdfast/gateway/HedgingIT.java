@@ -3,8 +3,8 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.activity.NodeStats;
-import dev.holdfast.gateway.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.balancing.activity.NodeStats;
+import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.check.HealthCheckBuilder;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.hints.HintSender;
-import dev.holdfast.gateway.tls.InternalClients;
+import dev.holdfast.gateway.balancing.hints.HintSender;
+import dev.holdfast.gateway.http.tls.InternalClients;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.client.Credentials;

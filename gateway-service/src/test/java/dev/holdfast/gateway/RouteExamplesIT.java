@@ -3,7 +3,7 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.gateway.tls.PlainHttpServer;
+import dev.holdfast.gateway.http.tls.PlainHttpServer;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.ClusterSpec;
 import io.netty.handler.codec.http.HttpHeaders;

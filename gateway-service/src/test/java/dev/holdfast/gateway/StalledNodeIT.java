@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.gateway.RequestOutcomesView.OutcomesInSecond;
-import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.gateway.balancing.activity.GatewayMeters;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.HttpClusterSpec;

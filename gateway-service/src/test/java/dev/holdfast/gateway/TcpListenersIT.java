@@ -3,7 +3,7 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.balancing.activity.NodeActivity;
 import dev.holdfast.gateway.tcp.FakeTcpNode;
 import dev.holdfast.gateway.tcp.TcpClient;
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;

@@ -3,10 +3,10 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.gateway.NodeTrafficView;
-import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.activity.NodeActivity;
-import dev.holdfast.gateway.feed.FeedTransport;
-import dev.holdfast.gateway.feed.RoutingFeedClient;
+import dev.holdfast.gateway.balancing.activity.GatewayMeters;
+import dev.holdfast.gateway.balancing.activity.NodeActivity;
+import dev.holdfast.gateway.routing.feed.FeedTransport;
+import dev.holdfast.gateway.routing.feed.RoutingFeedClient;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;

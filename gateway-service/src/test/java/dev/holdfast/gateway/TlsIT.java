@@ -3,7 +3,7 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.tls.PlainHttpServer;
+import dev.holdfast.gateway.http.tls.PlainHttpServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.LaterVersion;
-import dev.holdfast.gateway.snapshot.SnapshotFile;
+import dev.holdfast.gateway.routing.snapshot.SnapshotFile;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
+import dev.holdfast.gateway.balancing.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.model.id.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;

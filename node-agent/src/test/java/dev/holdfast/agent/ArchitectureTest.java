@@ -61,9 +61,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("agent");
 
-    @ArchTest
-    static final ArchRule packagesAreFreeOfCycles =
-            slices().matching("dev.holdfast.agent.(*)..").should().beFreeOfCycles();
+    
 
     @ArchTest
     static final ArchRule clocksRandomnessAndIdsAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;

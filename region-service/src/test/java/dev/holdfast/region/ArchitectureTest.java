@@ -16,11 +16,11 @@ import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.platform.operation.CronSchedules;
-import dev.holdfast.region.deployment.model.Deployment;
-import dev.holdfast.region.deployment.model.Instance;
-import dev.holdfast.region.deployment.model.PodSet;
-import dev.holdfast.region.deployment.model.Rollout;
-import dev.holdfast.region.evacuation.model.Evacuation;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.region", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -39,7 +39,7 @@ class ArchitectureTest {
         "com.fasterxml.jackson.annotation",
         "dev.holdfast.api..",
         "dev.holdfast.model..",
-        "dev.holdfast.region.*.model..",
+        "dev.holdfast.region.model..",
         "dev.holdfast.region.declaration..",
         "dev.holdfast.region.safety.."
     };
@@ -73,7 +73,7 @@ class ArchitectureTest {
                     "java..",
                     "org.jspecify..",
                     "dev.holdfast.model..",
-                    "dev.holdfast.region.*.model..",
+                    "dev.holdfast.region.model..",
                     "dev.holdfast.platform.store",
                     "dev.holdfast.region.store",
                     "dev.holdfast.region.deployment.decision");

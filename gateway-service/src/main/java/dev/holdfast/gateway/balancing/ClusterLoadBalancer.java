@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.balancing.SubsetBalancer.SubsetKey;
-import dev.holdfast.gateway.ejection.EjectedNodes;
-import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.balancing.ejection.EjectedNodes;
+import dev.holdfast.gateway.balancing.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.routing.RegionPriorities;
 import dev.holdfast.gateway.routing.RoutedCluster;

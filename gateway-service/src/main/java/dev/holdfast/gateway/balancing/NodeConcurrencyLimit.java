@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.gateway.ejection.EjectedNodes;
+import dev.holdfast.gateway.balancing.ejection.EjectedNodes;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Limits;

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
-import dev.holdfast.gateway.ejection.EjectedNodes;
+import dev.holdfast.gateway.balancing.ejection.EjectedNodes;
 import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.routing.RegionPriorities;
 import dev.holdfast.gateway.routing.RoutedCluster;

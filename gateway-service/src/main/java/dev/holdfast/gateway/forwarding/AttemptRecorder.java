@@ -1,15 +1,15 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
-import dev.holdfast.gateway.activity.NodeStats;
-import dev.holdfast.gateway.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.ejection.FailureKind;
-import dev.holdfast.gateway.ejection.OutlierDetector;
-import dev.holdfast.gateway.ejection.StallDetector;
-import dev.holdfast.gateway.hints.HintSender;
+import dev.holdfast.gateway.balancing.activity.GatewayMeters;
+import dev.holdfast.gateway.balancing.activity.NodeActivity.ObservedFailure;
+import dev.holdfast.gateway.balancing.activity.NodeStats;
+import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.balancing.ejection.FailureKind;
+import dev.holdfast.gateway.balancing.ejection.OutlierDetector;
+import dev.holdfast.gateway.balancing.ejection.StallDetector;
+import dev.holdfast.gateway.balancing.hints.HintSender;
 import dev.holdfast.gateway.http.RpcStatusReader;
-import dev.holdfast.gateway.retry.AttemptFailure;
+import dev.holdfast.gateway.balancing.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;

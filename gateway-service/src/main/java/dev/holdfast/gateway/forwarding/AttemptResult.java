@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.retry.AttemptFailure;
+import dev.holdfast.gateway.balancing.retry.AttemptFailure;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
-import dev.holdfast.gateway.ejection.StallDetector;
-import dev.holdfast.gateway.overload.AdmissionController;
-import dev.holdfast.gateway.retry.HedgeDelayEstimator;
-import dev.holdfast.gateway.retry.RetryBudget;
+import dev.holdfast.gateway.balancing.ejection.StallDetector;
+import dev.holdfast.gateway.forwarding.overload.AdmissionController;
+import dev.holdfast.gateway.balancing.retry.HedgeDelayEstimator;
+import dev.holdfast.gateway.balancing.retry.RetryBudget;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.retry.AttemptFailure;
-import dev.holdfast.gateway.retry.RetryRules;
+import dev.holdfast.gateway.balancing.retry.AttemptFailure;
+import dev.holdfast.gateway.balancing.retry.RetryRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.forwarding;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.holdfast.gateway.activity.NodeStats;
-import dev.holdfast.gateway.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.balancing.activity.NodeStats;
+import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;

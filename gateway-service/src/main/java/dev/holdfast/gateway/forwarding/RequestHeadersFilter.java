@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.activity.RequestOutcomes;
+import dev.holdfast.gateway.balancing.activity.RequestOutcomes;
 import dev.holdfast.gateway.client.ClientAddress;
 import dev.holdfast.gateway.client.ForwardedFor;
 import dev.holdfast.gateway.client.TrustedAddresses;

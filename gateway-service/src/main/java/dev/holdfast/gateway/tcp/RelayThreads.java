@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.gateway.workaround.HalfCloseSafeEpoll;
+import dev.holdfast.gateway.http.workaround.HalfCloseSafeEpoll;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;

@@ -6,7 +6,7 @@ import dev.holdfast.testing.Generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.gateway.ejection.EjectedNodes;
+import dev.holdfast.gateway.balancing.ejection.EjectedNodes;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.routing.TestClusters;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.holdfast.gateway.balancing.Candidates.Tier;
-import dev.holdfast.gateway.ejection.EjectedNodes;
+import dev.holdfast.gateway.balancing.ejection.EjectedNodes;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.topology.AdminState;

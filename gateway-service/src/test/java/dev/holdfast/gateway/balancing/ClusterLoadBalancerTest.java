@@ -3,9 +3,9 @@ package dev.holdfast.gateway.balancing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.holdfast.gateway.activity.NodeStats;
-import dev.holdfast.gateway.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.balancing.activity.NodeStats;
+import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.balancing.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;

@@ -2,8 +2,8 @@ package dev.holdfast.gateway.balancing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.gateway.ejection.FailureKind;
-import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.balancing.ejection.FailureKind;
+import dev.holdfast.gateway.balancing.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.TestClusters;

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.control;
 
 import dev.holdfast.gateway.GatewayConfiguration;
-import dev.holdfast.gateway.activity.NodeActivity;
-import dev.holdfast.gateway.feed.FeedTransport;
+import dev.holdfast.gateway.balancing.activity.NodeActivity;
+import dev.holdfast.gateway.routing.feed.FeedTransport;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.feed.RoutingFeedServer;

@@ -5,7 +5,7 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.model.deployment.Host;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.deployment.host.HostAgentClients;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.kubernetes.KubernetesSettings;
-import dev.holdfast.region.deployment.model.DeploymentId;
+import dev.holdfast.region.model.deployment.DeploymentId;
 import dev.holdfast.region.load.RegionTraffic;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.SecureRandom;

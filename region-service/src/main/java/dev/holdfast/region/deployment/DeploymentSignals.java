@@ -2,8 +2,8 @@ package dev.holdfast.region.deployment;
 
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
-import dev.holdfast.region.deployment.model.Deployment;
-import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

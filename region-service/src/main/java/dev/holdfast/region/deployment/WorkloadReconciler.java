@@ -21,7 +21,7 @@ import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot.ObservedWorkload;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.kubernetes.PodState;
-import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.status.CurrentHealth;
 import java.time.Duration;

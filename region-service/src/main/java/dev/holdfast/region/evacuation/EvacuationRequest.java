@@ -1,7 +1,7 @@
 package dev.holdfast.region.evacuation;
 
 import dev.holdfast.api.VisibleText;
-import dev.holdfast.region.evacuation.model.EvacuationPlan;
+import dev.holdfast.region.model.evacuation.EvacuationPlan;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;

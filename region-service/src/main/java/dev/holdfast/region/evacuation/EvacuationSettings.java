@@ -2,7 +2,7 @@ package dev.holdfast.region.evacuation;
 
 import dev.holdfast.region.evacuation.decision.ClusterFailoverDecider;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
-import dev.holdfast.region.evacuation.model.EvacuationPlan;
+import dev.holdfast.region.model.evacuation.EvacuationPlan;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -2,8 +2,8 @@ package dev.holdfast.region.evacuation;
 
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.ControlState;
-import dev.holdfast.region.evacuation.model.EvacuationId;
-import dev.holdfast.region.evacuation.model.EvacuationImpact;
+import dev.holdfast.region.model.evacuation.EvacuationId;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import java.util.Optional;
 
 /**

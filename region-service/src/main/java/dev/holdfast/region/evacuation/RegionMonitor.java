@@ -14,7 +14,7 @@ import dev.holdfast.region.evacuation.decision.ClusterFailoverDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationReadiness;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
 import dev.holdfast.region.evacuation.decision.RegionResponseRates;
-import dev.holdfast.region.evacuation.model.Evacuation;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.load.RegionLoads;
 import dev.holdfast.region.load.RegionTraffic;
 import dev.holdfast.region.load.TrafficRates;

@@ -4,7 +4,7 @@ import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.api.version.ProcessView.ProcessState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ReplicaReports.Report;
-import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.model.deployment.Host;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.holdfast.region.request;
 
 import dev.holdfast.platform.openapi.OpenApiConfiguration;
-import dev.holdfast.region.deployment.model.DeploymentId;
-import dev.holdfast.region.evacuation.model.EvacuationId;
+import dev.holdfast.region.model.deployment.DeploymentId;
+import dev.holdfast.region.model.evacuation.EvacuationId;
 import dev.holdfast.region.safety.SafetyRuleId;
 import io.swagger.v3.oas.models.OpenAPI;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -35,7 +35,7 @@ import dev.holdfast.region.declaration.ObjectsValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
-import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.status.AppliedConditions;

@@ -19,7 +19,7 @@ import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.RegionValidator;
 import dev.holdfast.region.declaration.Violations;
-import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.model.deployment.Host;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.safety.SafetyDecider;

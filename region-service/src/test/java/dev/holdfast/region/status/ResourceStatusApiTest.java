@@ -24,7 +24,7 @@ import dev.holdfast.platform.declaration.AppliedBackups;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.SettableClock;
-import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.store.RegionResources;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.holdfast.testing;
 
+import com.tngtech.archunit.lang.CompositeArchRule;
+
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -108,9 +110,10 @@ public final class ArchitectureRules {
             com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS.allowEmptyShould(
                     true);
 
-    /** Dependencies between packages, including subpackages of one feature, form no cycle. */
+    /** Dependencies form no cycle, neither between packages nor between the top-level packages with their contents. */
     public static final ArchRule NO_PACKAGE_CYCLES =
-            slices().matching("dev.holdfast.(**)").should().beFreeOfCycles();
+            CompositeArchRule.of(slices().matching("dev.holdfast.(**)").should().beFreeOfCycles())
+                    .and(slices().matching("dev.holdfast.(*).(*)..").should().beFreeOfCycles());
 
     /** No class in {@code features/} is used by one outside it. */
     public static final ArchRule CORE_IMPORTS_NO_FEATURE = noClasses()

@@ -2,7 +2,7 @@ package dev.holdfast.gateway.control.access;
 
 import dev.holdfast.api.access.AcceptedToken;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.gateway.tls.InternalClients;
+import dev.holdfast.gateway.http.tls.InternalClients;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.discovery.ServiceDirectory;
 import dev.holdfast.platform.discovery.ServiceId;

@@ -5,7 +5,7 @@ import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.balancing.activity.NodeActivity;
 import dev.holdfast.model.id.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;

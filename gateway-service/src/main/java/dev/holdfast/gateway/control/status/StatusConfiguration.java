@@ -1,11 +1,11 @@
 package dev.holdfast.gateway.control.status;
 
 import dev.holdfast.api.access.ClusterSelection;
-import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.balancing.activity.GatewayMeters;
+import dev.holdfast.gateway.balancing.activity.NodeActivity;
 import dev.holdfast.gateway.control.status.GatewayClustersController.GatewayLocation;
-import dev.holdfast.gateway.distance.RegionLatencyMonitor;
-import dev.holdfast.gateway.feed.RoutingFeedClient;
+import dev.holdfast.gateway.balancing.distance.RegionLatencyMonitor;
+import dev.holdfast.gateway.routing.feed.RoutingFeedClient;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.settings.LocalitySettings;

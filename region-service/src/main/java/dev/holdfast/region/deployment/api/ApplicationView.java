@@ -2,7 +2,7 @@ package dev.holdfast.region.deployment.api;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.region.deployment.model.ApplicationSpec;
+import dev.holdfast.region.model.deployment.ApplicationSpec;
 
 /**
  * An application and the state of its instances.

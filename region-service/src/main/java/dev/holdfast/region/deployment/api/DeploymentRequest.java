@@ -1,9 +1,9 @@
 package dev.holdfast.region.deployment.api;
 
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.region.deployment.model.DeploymentId;
-import dev.holdfast.region.deployment.model.Release;
-import dev.holdfast.region.deployment.model.RolloutPlan;
+import dev.holdfast.region.model.deployment.DeploymentId;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.RolloutPlan;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.deployment.decision.DeploymentAction;
-import dev.holdfast.region.deployment.model.DeploymentId;
+import dev.holdfast.region.model.deployment.DeploymentId;
 import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;

@@ -6,7 +6,7 @@ import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.model.deployment.Host;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;

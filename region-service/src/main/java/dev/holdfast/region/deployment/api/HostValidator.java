@@ -5,8 +5,8 @@ import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.region.declaration.Violations;
-import dev.holdfast.region.deployment.model.Host;
-import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import dev.holdfast.platform.web.PutDocument;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
-import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.model.deployment.Host;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.RegionResources;

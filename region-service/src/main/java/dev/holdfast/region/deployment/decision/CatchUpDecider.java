@@ -1,7 +1,7 @@
 package dev.holdfast.region.deployment.decision;
 
-import dev.holdfast.region.deployment.model.Rollout;
-import dev.holdfast.region.deployment.model.Rollout.Phase;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.Rollout.Phase;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

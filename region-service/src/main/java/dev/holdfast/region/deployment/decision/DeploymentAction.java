@@ -1,9 +1,9 @@
 package dev.holdfast.region.deployment.decision;
 
-import dev.holdfast.region.deployment.model.Deployment;
-import dev.holdfast.region.deployment.model.DeploymentState;
-import dev.holdfast.region.deployment.model.Rollout;
-import dev.holdfast.region.deployment.model.Rollout.Promotion;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.Rollout.Promotion;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;

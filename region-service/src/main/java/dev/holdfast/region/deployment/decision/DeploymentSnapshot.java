@@ -1,7 +1,7 @@
 package dev.holdfast.region.deployment.decision;
 
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.model.deployment.Deployment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.holdfast.region.deployment.decision;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.deployment.PortState;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.model.deployment.Instance;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;

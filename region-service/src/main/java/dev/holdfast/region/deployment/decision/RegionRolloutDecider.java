@@ -1,12 +1,12 @@
 package dev.holdfast.region.deployment.decision;
 
-import dev.holdfast.region.deployment.model.AnalysisReport;
-import dev.holdfast.region.deployment.model.AnalysisReport.Result;
-import dev.holdfast.region.deployment.model.Rollout;
-import dev.holdfast.region.deployment.model.Rollout.Blocker;
-import dev.holdfast.region.deployment.model.Rollout.Phase;
-import dev.holdfast.region.deployment.model.Rollout.Promotion;
-import dev.holdfast.region.deployment.model.Strategy;
+import dev.holdfast.region.model.deployment.AnalysisReport;
+import dev.holdfast.region.model.deployment.AnalysisReport.Result;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.Rollout.Blocker;
+import dev.holdfast.region.model.deployment.Rollout.Phase;
+import dev.holdfast.region.model.deployment.Rollout.Promotion;
+import dev.holdfast.region.model.deployment.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

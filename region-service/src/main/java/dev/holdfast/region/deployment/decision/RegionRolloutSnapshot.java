@@ -1,8 +1,8 @@
 package dev.holdfast.region.deployment.decision;
 
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.region.deployment.model.Rollout;
-import dev.holdfast.region.deployment.model.RolloutPlan;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.RolloutPlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;

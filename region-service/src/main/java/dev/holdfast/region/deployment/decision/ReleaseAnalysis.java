@@ -2,10 +2,10 @@ package dev.holdfast.region.deployment.decision;
 
 import dev.holdfast.model.traffic.LatencyHistogram;
 import dev.holdfast.region.deployment.decision.ReleaseEvidence.Observed;
-import dev.holdfast.region.deployment.model.AnalysisReport;
-import dev.holdfast.region.deployment.model.AnalysisReport.Result;
-import dev.holdfast.region.deployment.model.AnalysisReport.Signals;
-import dev.holdfast.region.deployment.model.Strategy;
+import dev.holdfast.region.model.deployment.AnalysisReport;
+import dev.holdfast.region.model.deployment.AnalysisReport.Result;
+import dev.holdfast.region.model.deployment.AnalysisReport.Signals;
+import dev.holdfast.region.model.deployment.Strategy;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.holdfast.region.deployment.decision;
 
-import dev.holdfast.region.deployment.model.Scaling;
+import dev.holdfast.region.model.deployment.Scaling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

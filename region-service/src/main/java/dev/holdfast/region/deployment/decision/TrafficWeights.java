@@ -2,7 +2,7 @@ package dev.holdfast.region.deployment.decision;
 
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.model.deployment.Rollout;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

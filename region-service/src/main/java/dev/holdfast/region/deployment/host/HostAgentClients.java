@@ -6,7 +6,7 @@ import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.signal.ProcessSource;
-import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.model.deployment.Host;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

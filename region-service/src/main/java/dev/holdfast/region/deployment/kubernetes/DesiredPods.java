@@ -1,10 +1,10 @@
 package dev.holdfast.region.deployment.kubernetes;
 
 import dev.holdfast.model.topology.ClusterSpec;
-import dev.holdfast.region.deployment.model.ApplicationSpec;
-import dev.holdfast.region.deployment.model.InstanceSettings;
-import dev.holdfast.region.deployment.model.PodSet;
-import dev.holdfast.region.deployment.model.Release;
+import dev.holdfast.region.model.deployment.ApplicationSpec;
+import dev.holdfast.region.model.deployment.InstanceSettings;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Release;
 import java.util.Optional;
 
 /**

@@ -6,7 +6,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.secret.SecretFileException;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.region.deployment.decision.ObservedPods;
-import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.model.deployment.PodSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;

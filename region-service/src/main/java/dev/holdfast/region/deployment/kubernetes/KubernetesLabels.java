@@ -3,7 +3,7 @@ package dev.holdfast.region.deployment.kubernetes;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Digest;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.model.deployment.PodSet;
 import java.util.Locale;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.region.evacuation.decision;
 
-import dev.holdfast.region.evacuation.model.Evacuation;
-import dev.holdfast.region.evacuation.model.Evacuation.Phase;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.Evacuation.Phase;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.region.evacuation.decision;
 
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.region.evacuation.model.Evacuation;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.load.RegionLoads;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Instant;

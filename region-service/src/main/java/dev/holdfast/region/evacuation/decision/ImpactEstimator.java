@@ -6,7 +6,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.RoutedClusterSpec;
-import dev.holdfast.region.evacuation.model.EvacuationImpact;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import dev.holdfast.region.load.RegionLoads;
 import java.util.List;
 import java.util.Map;

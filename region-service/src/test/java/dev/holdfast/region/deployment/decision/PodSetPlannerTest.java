@@ -16,7 +16,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
-import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.model.deployment.PodSet;
 import dev.holdfast.region.store.RegionResources;
 import java.util.List;
 import java.util.Map;

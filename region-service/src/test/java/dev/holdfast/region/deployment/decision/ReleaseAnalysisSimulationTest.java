@@ -3,10 +3,10 @@ package dev.holdfast.region.deployment.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.region.deployment.model.Deployment;
-import dev.holdfast.region.deployment.model.DeploymentState;
-import dev.holdfast.region.deployment.model.RolloutPlan;
-import dev.holdfast.region.deployment.model.Strategy;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.Strategy;
 import dev.holdfast.region.deployment.model.StrategyBuilder;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.traffic.LatencyHistogram;
-import dev.holdfast.region.deployment.model.AnalysisReport;
-import dev.holdfast.region.deployment.model.Rollout;
-import dev.holdfast.region.deployment.model.RolloutPlan;
+import dev.holdfast.region.model.deployment.AnalysisReport;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.RolloutPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

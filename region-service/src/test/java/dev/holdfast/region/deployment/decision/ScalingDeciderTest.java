@@ -6,7 +6,7 @@ import dev.holdfast.testing.Generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.region.deployment.model.Scaling;
+import dev.holdfast.region.model.deployment.Scaling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.ApiTest;
-import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.model.deployment.PodSet;
 import dev.holdfast.region.store.RegionResources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;

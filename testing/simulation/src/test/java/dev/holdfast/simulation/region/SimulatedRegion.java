@@ -6,7 +6,7 @@ import dev.holdfast.region.deployment.decision.ReleaseEvidence;
 import dev.holdfast.region.deployment.decision.Replica;
 import dev.holdfast.region.deployment.decision.ScalingDecider;
 import dev.holdfast.region.deployment.decision.ScalingInputs;
-import dev.holdfast.region.deployment.model.Scaling;
+import dev.holdfast.region.model.deployment.Scaling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

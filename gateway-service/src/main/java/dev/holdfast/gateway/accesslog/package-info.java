@@ -1,5 +1,0 @@
-/** Writes one line of JSON for each request on the data port. */
-@NullMarked
-package dev.holdfast.gateway.accesslog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Per-node statistics of this gateway: in-flight requests, observed failures and ejections. */
-@NullMarked
-package dev.holdfast.gateway.activity;
-
-import org.jspecify.annotations.NullMarked;

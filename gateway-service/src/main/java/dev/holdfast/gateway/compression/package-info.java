@@ -1,5 +1,0 @@
-/** Compresses responses to clients. */
-@NullMarked
-package dev.holdfast.gateway.compression;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Measures the latency from this gateway to each region. */
-@NullMarked
-package dev.holdfast.gateway.distance;
-
-import org.jspecify.annotations.NullMarked;

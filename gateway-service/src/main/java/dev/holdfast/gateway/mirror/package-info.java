@@ -1,5 +1,0 @@
-/** Mirrors a cluster's requests to the nodes of another cluster. */
-@NullMarked
-package dev.holdfast.gateway.mirror;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Admission control: limits a cluster's in-flight requests, and rejects low priorities first. */
-@NullMarked
-package dev.holdfast.gateway.overload;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs the predicates, filters, CORS policies and fixed responses of routes (ADR 56). */
-@NullMarked
-package dev.holdfast.gateway.rules;
-
-import org.jspecify.annotations.NullMarked;

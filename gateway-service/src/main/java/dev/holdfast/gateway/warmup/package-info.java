@@ -1,5 +1,0 @@
-/** Warms up the JVM with synthetic requests before the data plane accepts traffic. */
-@NullMarked
-package dev.holdfast.gateway.warmup;
-
-import org.jspecify.annotations.NullMarked;

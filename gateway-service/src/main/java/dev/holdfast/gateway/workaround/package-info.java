@@ -1,8 +1,0 @@
-/**
- * Works around defects and limitations of Netty and Reactor Netty. {@code WorkaroundsStillNeededTest} checks the plain
- * libraries, and fails when an upgrade makes a workaround unnecessary.
- */
-@NullMarked
-package dev.holdfast.gateway.workaround;
-
-import org.jspecify.annotations.NullMarked;

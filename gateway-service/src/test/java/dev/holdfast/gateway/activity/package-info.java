@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.gateway.activity;
-
-import org.jspecify.annotations.NullMarked;

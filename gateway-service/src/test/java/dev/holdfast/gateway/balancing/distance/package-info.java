@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.gateway.balancing.distance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.gateway.cache;
-
-import org.jspecify.annotations.NullMarked;

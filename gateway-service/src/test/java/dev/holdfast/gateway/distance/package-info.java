@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.gateway.distance;
-
-import org.jspecify.annotations.NullMarked;

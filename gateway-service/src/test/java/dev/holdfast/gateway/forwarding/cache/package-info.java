@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.gateway.forwarding.cache;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package dev.holdfast.gateway.routing.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.feed.RoutingFeedServer;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RoutingFeedClientTest {
+
+    private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(InstantSource.system());
+    private final List<RoutingFeedServer> servers =
+            List.of(new RoutingFeedServer(store), new RoutingFeedServer(store), new RoutingFeedServer(store));
+    private final List<URI> addresses =
+            servers.stream().map(RoutingFeedServer::address).toList();
+    private final RoutingFeedClient client = new RoutingFeedClient(
+            "gateway 1",
+            new FeedTransport(() -> addresses, Credentials.NONE, true),
+            RoutingState.EMPTY,
+            Thread.ofPlatform().daemon().factory(),
+            System::nanoTime);
+    private final List<Long> applied = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void start() {
+        declare("shop");
+        client.onChange(state -> applied.add(state.revision().value()));
+        client.start();
+        await().until(() -> servers.stream()
+                        .filter(server -> server.acknowledged().value() == 1)
+                        .count()
+                >= 2);
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        servers.forEach(RoutingFeedServer::close);
+    }
+
+    private void declare(String cluster) {
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
+                    .about(new ClusterId(cluster)));
+            return change.put(StoreFixtures.cluster(cluster));
+        });
+    }
+
+    @Test
+    void replacesKilledAndFrozenSources() {
+        servers.get(0).freeze();
+        servers.get(1).close();
+
+        declare("blog");
+
+        await().until(() -> servers.get(2).acknowledged().value() == 2);
+        assertThat(applied).containsExactly(1L, 2L);
+        assertThat(client.state().clusters()).hasSize(2);
+    }
+
+    @Test
+    void staysOnOneRequestWhileIdleAndStillNoticesFrozenSources() {
+        await().until(() -> servers.stream()
+                        .filter(server -> server.updatesWithoutRequest() > 0)
+                        .count()
+                >= 2);
+
+        servers.forEach(RoutingFeedServer::freeze);
+
+        await().until(() -> !client.isConnected());
+    }
+
+    @Test
+    void keepsStateWhileStoreIsUnreachable() {
+        store.startOutage();
+        await().until(() -> !client.isConnected());
+        assertThat(client.state().clusters()).hasSize(1);
+
+        store.endOutage();
+        await().until(client::isConnected);
+        assertThat(applied).containsExactly(1L);
+    }
+}

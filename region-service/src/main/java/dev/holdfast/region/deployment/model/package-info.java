@@ -1,5 +1,0 @@
-/** Applications that run on the nodes of a cluster, and the deployment of their releases. */
-@NullMarked
-package dev.holdfast.region.deployment.model;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Region evacuation and failback. */
-@NullMarked
-package dev.holdfast.region.evacuation.model;
-
-import org.jspecify.annotations.NullMarked;
