@@ -56,7 +56,7 @@ class ArchitectureTest {
     static final ArchRule agentDoesNotDependOnStore = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.holdfast.platform.store..", "jakarta.persistence..");
+            .resideInAnyPackage("dev.holdfast.platform.store..", "dev.holdfast.platform.postgres..", "jakarta.persistence..");
 
     @ArchTest
     static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("agent");

@@ -86,14 +86,14 @@ class UnknownFileStatusTest {
     void nodeIsNotFenced() throws Exception {
         breakFile("data/PG_VERSION");
 
-        assertThat(engine.isFenced()).isFalse();
-        engine.markAsStandby();
+        assertThat(engine.queries().isFenced()).isFalse();
+        engine.localServer().markAsStandby();
         assertThat(directory.resolve("data/standby.signal")).exists();
     }
 
     @Test
     void settingsAreNotFreeOfOverrides() throws IOException {
-        assertFailsOn("data/postgresql.auto.conf", engine::hasSettingOverrides);
+        assertFailsOn("data/postgresql.auto.conf", engine.audit()::hasSettingOverrides);
     }
 
     @Test
@@ -105,7 +105,7 @@ class UnknownFileStatusTest {
     void cloneIsNotTakenForOriginalData() throws IOException {
         Files.writeString(directory.resolve("data/PG_VERSION"), "18");
 
-        assertFailsOn("data/holdfast.cloned-by", engine::clonedBy);
+        assertFailsOn("data/holdfast.cloned-by", engine.localServer()::clonedBy);
     }
 
     @Test

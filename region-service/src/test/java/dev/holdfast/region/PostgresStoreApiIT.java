@@ -16,7 +16,7 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.platform.store.postgres.PostgresForTests;
+import dev.holdfast.platform.postgres.PostgresForTests;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.DocumentFuzzRunner;
 import io.micrometer.core.instrument.MeterRegistry;

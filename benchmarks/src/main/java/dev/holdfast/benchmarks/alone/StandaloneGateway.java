@@ -1,8 +1,8 @@
 package dev.holdfast.benchmarks.alone;
 
 import dev.holdfast.platform.feed.RoutingFeedServer;
-import dev.holdfast.platform.store.postgres.PostgresForTests;
-import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
+import dev.holdfast.platform.postgres.PostgresForTests;
+import dev.holdfast.platform.postgres.PostgresStoreFixture;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.postgres.EmbeddedStore;

@@ -58,7 +58,7 @@ public final class CutoverPlanner {
     private static Optional<Rejection> beginRejection(FailoverConditions conditions, BeginCutover request) {
         PrimaryRecord record = conditions.record();
         if (record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING) {
-            return conditions.inProgressRejection();
+            return conditions.rejections().inProgressRejection();
         }
         for (Member member : conditions.snapshot().members()) {
             Optional<NodeObservation> report = conditions.latestReport(member.id());

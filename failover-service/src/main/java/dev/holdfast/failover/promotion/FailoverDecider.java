@@ -173,7 +173,7 @@ public final class FailoverDecider {
 
     /** Returns why no automatic failover would start if the primary failed now; empty if one would. */
     public Optional<Rejection> automaticFailoverRejection(FailoverSnapshot snapshot) {
-        return new FailoverConditions(snapshot.withFailedPrimary(), rules).automaticFailoverRejection();
+        return new FailoverConditions(snapshot.withFailedPrimary(), rules).rejections().automaticFailoverRejection();
     }
 
     /**
@@ -263,7 +263,7 @@ return after.primaryDomain()
     private static Rejection blockingRejection(FailoverConditions conditions) {
         return conditions.snapshot().request().orElse(null) instanceof OperatorRequest.BeginCutover begin
                 ? CutoverPlanner.blockedBy(begin.restore())
-                : conditions.staleRecordRejection().orElseGet(() -> phaseRejection(conditions));
+                : conditions.rejections().staleRecordRejection().orElseGet(() -> phaseRejection(conditions));
     }
 
     private static Rejection phaseRejection(FailoverConditions conditions) {
@@ -278,7 +278,7 @@ return after.primaryDomain()
                                 .orElse("the test write on " + conditions.primary() + " did not succeed"));
             case FENCING -> new CandidateSelector(conditions).rejection().orElseThrow();
             case STEADY, SUSPECTED, PROMOTING, REPOINTING, RECOVERING, BLOCKED ->
-                conditions.automaticFailoverRejection().orElseThrow();
+                conditions.rejections().automaticFailoverRejection().orElseThrow();
         };
     }
 
@@ -287,7 +287,7 @@ return after.primaryDomain()
         return switch (conditions.record().phase()) {
             case FENCING -> new CandidateSelector(conditions).rejection();
             case BLOCKED -> conditions.record().blocked();
-            case SUSPECTED -> conditions.automaticFailoverRejection();
+            case SUSPECTED -> conditions.rejections().automaticFailoverRejection();
             case REPOINTING -> blockedWritesRejection(conditions);
             case STEADY, PROMOTING, VERIFYING, RECOVERING -> Optional.empty();
         };
@@ -311,7 +311,7 @@ return after.primaryDomain()
         PrimaryRecord record = conditions.record();
         switch (record.phase()) {
             case BLOCKED -> {
-                Optional<Rejection> now = conditions.automaticFailoverRejection();
+                Optional<Rejection> now = conditions.rejections().automaticFailoverRejection();
                 boolean reasonChanged = now.isPresent()
                         && !conditions.isBlockedByFailedVerification()
                         && record.blocked()
@@ -355,7 +355,7 @@ return after.primaryDomain()
             case SUSPECTED -> {}
             case PROMOTING -> record = NodeMaintenancePlanner.abortRestarts(conditions, record, events);
         }
-        if (conditions.staleRecordRejection().isEmpty()) {
+        if (conditions.rejections().staleRecordRejection().isEmpty()) {
             record = record.with(new DriftTracker(conditions.with(record)).nextDriftStatus(events));
             record = record.withFailoverSlots(new SlotTracker(conditions.with(record)).nextState(events));
         }
@@ -369,7 +369,7 @@ return after.primaryDomain()
         boolean isBeingReplaced = record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING;
         if (isBeingReplaced
                 || since.equals(record.primaryState().downSince())
-                || conditions.staleRecordRejection().isPresent()) {
+                || conditions.rejections().staleRecordRejection().isPresent()) {
             return record;
         }
         events.add(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 enum FailoverGuard {
     STALE_RECORD(
             "an agent has accepted a fencing token that is newer than the stored record",
-            conditions -> conditions.staleRecordRejection().isPresent()),
+            conditions -> conditions.rejections().staleRecordRejection().isPresent()),
     SWITCHOVER_REQUESTED(
             "an operator requested a switchover, and its preconditions are met",
             conditions -> acceptedRequest(conditions) instanceof OperatorRequest.Switchover),
@@ -71,12 +71,12 @@ enum FailoverGuard {
     FAILOVER_ALLOWED(
             "the primary has failed and is not serving, automatic failover is not "
                     + "paused or flapping, and enough standbys are ready",
-            conditions -> conditions.automaticFailoverRejection().isEmpty()
+            conditions -> conditions.rejections().automaticFailoverRejection().isEmpty()
                     && (conditions.isPrimarySuspect()
                             || !conditions.primaryState().confirmed())),
     FAILOVER_REJECTED(
             "a failover precondition is still not met after the report freshness period",
-            conditions -> conditions.automaticFailoverRejection().isPresent()
+            conditions -> conditions.rejections().automaticFailoverRejection().isPresent()
                     && conditions.hasPhaseLasted(conditions.policy().timing().freshness())),
     CANDIDATE_PROVEN(
             "no earlier primary can acknowledge writes, and a candidate provably has every acknowledged write",

@@ -27,7 +27,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
 
     List<NodeCommand> planCommands() {
         List<NodeCommand> commands = new ArrayList<>();
-        if (conditions.staleRecordRejection().isPresent()) {
+        if (conditions.rejections().staleRecordRejection().isPresent()) {
             return commands;
         }
         if (conditions.rollback().isPresent() && !conditions.isFenced(conditions.primary())) {

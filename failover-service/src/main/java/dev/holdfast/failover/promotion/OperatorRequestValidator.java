@@ -27,7 +27,7 @@ final class OperatorRequestValidator {
     private OperatorRequestValidator() {}
 
     static Optional<Rejection> rejection(FailoverConditions conditions, OperatorRequest request) {
-        Optional<Rejection> stale = conditions.staleRecordRejection().filter(block -> !appliesTo(block, request));
+        Optional<Rejection> stale = conditions.rejections().staleRecordRejection().filter(block -> !appliesTo(block, request));
         if (stale.isPresent()) {
             return stale;
         }
@@ -43,7 +43,7 @@ final class OperatorRequestValidator {
             case OperatorRequest.Restart restart -> NodeMaintenancePlanner.rejection(conditions, restart);
             case OperatorRequest.Degrade _ -> new SyncQuorumPlanner(conditions).degradeRejection();
             case OperatorRequest.Adopt _ ->
-                conditions.staleRecordRejection().isPresent()
+                conditions.rejections().staleRecordRejection().isPresent()
                         ? Optional.empty()
                         : rejection(Rejection.Code.NO_FAILOVER_IN_PROGRESS, "the record is not stale");
             case OperatorRequest.Cutover cutover -> CutoverPlanner.rejection(conditions, cutover);
@@ -75,7 +75,7 @@ final class OperatorRequestValidator {
 
     private static Optional<Rejection> failoverRejection(FailoverConditions conditions, Failover request) {
         if (conditions.isOperationRunning()) {
-            return conditions.inProgressRejection();
+            return conditions.rejections().inProgressRejection();
         }
         if (request.allowDataLoss()) {
             return request.reason().isBlank()
@@ -84,13 +84,13 @@ final class OperatorRequestValidator {
                             "allowDataLoss requires a reason, which is recorded permanently")
                     : request.target().flatMap(node -> ineligibleNodeRejection(conditions, node));
         }
-        Optional<Rejection> rejected = conditions.standbysRejection();
+        Optional<Rejection> rejected = conditions.rejections().standbysRejection();
         return rejected.isPresent() ? rejected : targetRejection(conditions, request.target());
     }
 
     private static Optional<Rejection> switchoverRejection(FailoverConditions conditions, Switchover request) {
         if (conditions.isOperationRunning()) {
-            return conditions.inProgressRejection();
+            return conditions.rejections().inProgressRejection();
         }
         Optional<Rejection> conflict = conflictingOperationRejection(conditions, request)
                 .or(() -> endedOperationRejection(conditions, request))

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * A fake multi-node service behind a real hook server. It rejects commands with a stale fencing token, as a real
  * service must, and records a violation whenever two nodes are active at once.
  */
-final class FakeWebhookService implements AutoCloseable {
+public final class FakeWebhookService implements AutoCloseable {
 
-    final HookServer server = new HookServer();
+    public final HookServer server = new HookServer();
     private final Set<String> active = new TreeSet<>();
     private final Set<String> crashed = new HashSet<>();
     private final Map<String, String> upstreams = new HashMap<>();
@@ -25,12 +25,12 @@ final class FakeWebhookService implements AutoCloseable {
     private final Map<String, Integer> stubbedStatuses = new HashMap<>();
     private final List<String> violations = new CopyOnWriteArrayList<>();
 
-    FakeWebhookService() {
+    public FakeWebhookService() {
         server.respondWith(this::handle);
     }
 
     /** Makes the hook at this path return the status without any effect. A null status restores normal behavior. */
-    synchronized void stubStatus(String path, @Nullable Integer status) {
+    public synchronized void stubStatus(String path, @Nullable Integer status) {
         if (status == null) {
             stubbedStatuses.remove(path);
         } else {
@@ -38,31 +38,31 @@ final class FakeWebhookService implements AutoCloseable {
         }
     }
 
-    synchronized Set<String> activeNodes() {
+    public synchronized Set<String> activeNodes() {
         return Set.copyOf(active);
     }
 
-    synchronized boolean isFollowing(String node, String primary) {
+    public synchronized boolean isFollowing(String node, String primary) {
         return primary.equals(upstreams.get(node));
     }
 
     /** Makes the node unresponsive. Fencing still works, because it is done externally. */
-    synchronized void crash(String node) {
+    public synchronized void crash(String node) {
         crashed.add(node);
     }
 
     /** Simulates a manual power-off that does not involve a hook. */
-    synchronized void powerOff(String node) {
+    public synchronized void powerOff(String node) {
         crashed.add(node);
         active.remove(node);
     }
 
-    synchronized void recover(String node) {
+    public synchronized void recover(String node) {
         crashed.remove(node);
     }
 
     /** Returns descriptions of all invariant violations. */
-    List<String> violations() {
+    public List<String> violations() {
         return List.copyOf(violations);
     }
 

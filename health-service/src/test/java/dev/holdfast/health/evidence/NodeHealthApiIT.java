@@ -35,7 +35,7 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ReplicaReports;
-import dev.holdfast.platform.store.postgres.PostgresForTests;
+import dev.holdfast.platform.postgres.PostgresForTests;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

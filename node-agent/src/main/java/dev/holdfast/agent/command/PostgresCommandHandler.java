@@ -47,7 +47,7 @@ public final class PostgresCommandHandler implements CommandHandler {
             case CommandAction.Follow(var _, var address) -> !record.mayBePromoted() && engine.isFollowing(address);
             case CommandAction.Reinitialize(var _, var address, var since) ->
                 isCloned(epoch, since) && engine.isFollowing(address);
-            case CommandAction.Fence _ -> engine.isFenced();
+            case CommandAction.Fence _ -> engine.queries().isFenced();
             case CommandAction.Resume _ ->
                 record.assignment().isPresent()
                         && !record.mayBePromoted()
@@ -55,17 +55,17 @@ public final class PostgresCommandHandler implements CommandHandler {
                         && (!record.servesAsPrimary()
                                 || engine.isConfiguredAsPrimary(
                                         record.assignment().get().synchronous()))
-                        && !engine.areClientsBlocked();
+                        && !engine.queries().areClientsBlocked();
             case CommandAction.Synchronize(var quorum) -> record.servesAsPrimary() && engine.isQuorumInEffect(quorum);
             case CommandAction.Verify _ -> record.isDone(command) && engine.hasLedgerRow(command.fencingToken());
             case CommandAction.Configure(var parameters) -> engine.isConfigured(parameters);
             case CommandAction.DropSlots(var names) ->
-                engine.observe().slots().stream().noneMatch(names::contains);
+                engine.localServer().observe().slots().stream().noneMatch(names::contains);
             case CommandAction.Restart(var id) ->
                 engine.lastRestartId().filter(id::equals).isPresent()
                         && record.assignment().isPresent()
                         && isRunningAs(record.assignment().get().role())
-                        && !engine.areClientsBlocked();
+                        && !engine.queries().areClientsBlocked();
             case CommandAction.Lease _, CommandAction.Release _ -> false;
         };
     }
@@ -77,7 +77,7 @@ public final class PostgresCommandHandler implements CommandHandler {
         }
         return switch (command.action()) {
             case CommandAction.Create(var parameters, var initdb) -> {
-                if (record.assignment().isPresent() && !engine.hasData()) {
+                if (record.assignment().isPresent() && !engine.queries().hasData()) {
                     throw new PostgresException("No database is created, because this node had a database. Mount its"
                             + " volume, or move the agent's state directory aside to start over");
                 }
@@ -157,7 +157,7 @@ public final class PostgresCommandHandler implements CommandHandler {
 
     /** Returns whether the data was cloned in this epoch and not before the request, so no new clone is needed. */
     private boolean isCloned(long epoch, Optional<FencingToken> since) throws PostgresException {
-        return engine.clonedBy()
+        return engine.localServer().clonedBy()
                 .filter(by -> by.epoch() == epoch)
                 .filter(by -> since.filter(requestedAt -> by.compareTo(requestedAt) < 0)
                         .isEmpty())
@@ -168,7 +168,7 @@ public final class PostgresCommandHandler implements CommandHandler {
     private Result resume(AgentRecord record, Optional<WalPosition> minimumPosition)
             throws PostgresException, InterruptedException {
         boolean roleFromDataDirectory = record.assignment().isEmpty() || record.mayBePromoted();
-        boolean primary = roleFromDataDirectory ? engine.hasPrimaryData() : record.servesAsPrimary();
+        boolean primary = roleFromDataDirectory ? engine.queries().hasPrimaryData() : record.servesAsPrimary();
         if (primary) {
             requireLease(record);
         }
@@ -198,7 +198,7 @@ public final class PostgresCommandHandler implements CommandHandler {
     }
 
     private boolean isRunningAs(PostgresRole role) throws PostgresException {
-        return engine.isRunning() && engine.observe().role() == role;
+        return engine.localServer().isRunning() && engine.localServer().observe().role() == role;
     }
 
     private static Result primaryResult(ActionResult result) {

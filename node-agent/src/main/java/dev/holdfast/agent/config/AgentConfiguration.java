@@ -339,8 +339,8 @@ class AgentConfiguration {
                 Thread.ofPlatform().name("storage-write").daemon().factory());
         return new StorageProbe(
                 () -> {
-                    engine.measureDiskUsage();
-                    engine.probeStorage();
+                    engine.maintenance().measureDiskUsage();
+                    engine.maintenance().probeStorage();
                 },
                 () -> supervisor.status().observation().flatMap(ServerObservation::flushed),
                 settings.writeTimeout(),

@@ -118,7 +118,7 @@ final class ReportBuilder {
             return ReportUpdate.of(build());
         }
         try {
-            engine.ping();
+            engine.queries().ping();
         } catch (PostgresException e) {
             log.debug("{}", e.getMessage());
             return ReportUpdate.of(build(Optional::empty));
@@ -167,18 +167,18 @@ final class ReportBuilder {
                 .filter(overridden -> !overridden.isEmpty())
                 .ifPresent(overridden -> found.add(new NodeProblem(
                         NodeProblem.Type.DRIFT, "overrides declared parameters: " + String.join("; ", overridden))));
-        Optional<FencingToken> clonedBy = required("whether its data is a clone", engine::clonedBy, found);
+        Optional<FencingToken> clonedBy = required("whether its data is a clone", engine.localServer()::clonedBy, found);
         List<DivergedWal> divergedWal = required(
                         "its record of diverged WAL", () -> Optional.of(engine.divergedWal()), found)
                 .orElse(List.of());
         Details details = new Details(
                 record,
                 readAt,
-                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.forkLsn(at.timeline()))),
+                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.queries().forkLsn(at.timeline()))),
                 parameters,
                 clonedBy,
                 divergedWal,
-                bestEffort("retained data", () -> Optional.of(engine.retainedDirectories()))
+                bestEffort("retained data", () -> Optional.of(engine.maintenance().retainedDirectories()))
                         .map(retained -> retained.stream().map(Path::toString).toList())
                         .orElse(List.of()),
                 bestEffort("restart", engine::lastRestartId),
@@ -210,7 +210,7 @@ final class ReportBuilder {
                 record.accepted(),
                 record.last().map(LastCommand::response),
                 state,
-                status.detail().or(engine::archivingError),
+                status.detail().or(engine.maintenance()::archivingError),
                 observed.map(ServerObservation::role).or(() -> bestEffort("role", () -> roleOfStopped(record))),
                 walStatus.promotable(),
                 walStatus.stoppedCleanly(),
@@ -222,7 +222,7 @@ final class ReportBuilder {
                 observed.flatMap(ServerObservation::replayed),
                 observed.map(server -> standbyViews(server, status.replies())).orElse(List.of()),
                 observed.map(ServerObservation::systemIdentifier)
-                        .or(() -> bestEffort("system", engine::systemIdentifier)),
+                        .or(() -> bestEffort("system", engine.queries()::systemIdentifier)),
                 observed.map(ServerObservation::serverVersion),
                 pauseDetector.lastPause(),
                 details.retainedDirectories(),
@@ -233,7 +233,7 @@ final class ReportBuilder {
                         record.leasedIn().map(_ -> lease.remainingTime()),
                         supervisor.lastKnownLsn(),
                         details.divergedWal(),
-                        engine.recentDrifts(),
+                        engine.audit().recentDrifts(),
                         conditions(observed.or(status::observation), details.problems())));
     }
 
@@ -245,11 +245,11 @@ final class ReportBuilder {
                 failures.repeated(),
                 Stream.concat(found.stream(), problems(observed).stream()).toList(),
                 confirmed,
-                engine.diskUsedPercent(),
+                engine.maintenance().diskUsedPercent(),
                 supervisor.positionUnknownFor().truncatedTo(ChronoUnit.MILLIS),
-                engine.subscriptions(),
+                engine.audit().subscriptions(),
                 observed.map(ServerObservation::replicationSlots),
-                supervisor.writeHistory().toEvidence(engine.isDiskFull(), storage.isSlow()));
+                supervisor.writeHistory().toEvidence(engine.maintenance().isDiskFull(), storage.isSlow()));
     }
 
     private List<NodeProblem> problems(Optional<ServerObservation> observed) {
@@ -257,10 +257,10 @@ final class ReportBuilder {
         storage.problem().ifPresent(problems::add);
         failures.problem(observed.filter(ServerObservation::isStreaming).isPresent())
                 .ifPresent(problems::add);
-        engine.archivingError()
+        engine.maintenance().archivingError()
                 .ifPresent(error ->
                         problems.add(new NodeProblem(NodeProblem.Type.TASK_FAILING, "has unarchived WAL: " + error)));
-        engine.recentDrifts().stream()
+        engine.audit().recentDrifts().stream()
                 .filter(Drift::ongoing)
                 .forEach(drift ->
                         problems.add(new NodeProblem(NodeProblem.Type.DRIFT, "has drifted: " + drift.description())));
@@ -299,7 +299,7 @@ final class ReportBuilder {
                     server.endKnown() ? server.flushed()
                             .map(end -> new WalPosition(Math.toIntExact(server.timeline()), end)) : Optional.empty());
         }
-        Optional<WalPosition> end = isDown(state) ? bestEffort("end", engine::cleanShutdownPosition) : Optional.empty();
+        Optional<WalPosition> end = isDown(state) ? bestEffort("end", engine.queries()::cleanShutdownPosition) : Optional.empty();
         return new WalStatus(Promotable.NO, end.isPresent(), end);
     }
 
@@ -314,12 +314,12 @@ final class ReportBuilder {
     }
 
     private Optional<ServerObservation> observeServer() {
-        return engine.isUp() ? bestEffort("server", () -> Optional.of(engine.observeQuickly())) : Optional.empty();
+        return engine.queries().isUp() ? bestEffort("server", () -> Optional.of(engine.queries().observeQuickly())) : Optional.empty();
     }
 
     /** Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. */
     private Optional<PostgresRole> roleOfStopped(AgentRecord record) throws PostgresException {
-        if (record.mayBePromoted() && !engine.isRunning() && engine.hasPrimaryData()) {
+        if (record.mayBePromoted() && !engine.localServer().isRunning() && engine.queries().hasPrimaryData()) {
             return Optional.of(PostgresRole.PRIMARY);
         }
         return record.assignment().map(RoleAssignment::role);

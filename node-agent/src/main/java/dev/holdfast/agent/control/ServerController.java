@@ -1,5 +1,7 @@
 package dev.holdfast.agent.control;
 
+import dev.holdfast.agent.postgres.engine.ConsistencyCheckExecutor;
+
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.agent.CheckRequest;
@@ -36,7 +38,7 @@ class ServerController {
                     + " WAL up to the LSN in `after`. Responds when the query has completed or failed.")
     CheckResponse check(@Valid @RequestBody CheckRequest request) throws InterruptedException {
         executor.record().requireNode(request.cluster(), request.node());
-        return engine.check(request);
+        return new ConsistencyCheckExecutor(engine.localServer()).check(request);
     }
 
     @PostMapping("/reload")

@@ -1,5 +1,7 @@
 package dev.holdfast.agent.objects;
 
+import dev.holdfast.agent.postgres.process.ServerConfiguration;
+
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
@@ -155,7 +157,7 @@ final class HbaApplier {
             Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
             PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
             if (!local.poller()
-                    .pollUntil(local.timeouts().call(), () -> LocalServer.hasReloadedSince(before, connection))) {
+                    .pollUntil(local.timeouts().call(), () -> ServerConfiguration.hasReloadedSince(before, connection))) {
                 throw new PostgresException("PostgreSQL did not reload its configuration; see the server log");
             }
         } catch (SQLException e) {

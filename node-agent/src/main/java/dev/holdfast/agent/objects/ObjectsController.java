@@ -69,13 +69,13 @@ class ObjectsController {
         Findings findings = new Findings();
         request.initdb().flatMap(engine::initdbError).ifPresent(error -> findings.reject("initdb", error));
         AgentRecord record = executor.record();
-        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.isReady()) {
+        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.localServer().isReady()) {
             findings.defer("its server is not running as a member of the cluster");
             return findings.toResponse();
         }
         try {
             if (!request.roles().isEmpty() || !request.databases().isEmpty()) {
-                if (record.servesAsPrimary() && !engine.areClientsBlocked()) {
+                if (record.servesAsPrimary() && !engine.queries().areClientsBlocked()) {
                     applyToCatalog(request, findings);
                 } else {
                     findings.defer("its server does not accept writes");

@@ -26,11 +26,11 @@ final class DataPresence {
     boolean check(boolean hasRole, boolean idle) {
         boolean mayReport = idle || !checked;
         checked = true;
-        if (engine.hasData()) {
+        if (engine.queries().hasData()) {
             engine.problems().clear(SOURCE);
             return false;
         }
-        Optional<String> doubt = engine.doubtAboutAbsence();
+        Optional<String> doubt = engine.queries().doubtAboutAbsence();
         Optional<String> problem = doubt;
 if (doubt.isEmpty() && hasRole) { problem = Optional.of("has a role, but no data directory. Check that its volume is mounted."
 + " To start over, move the agent's state directory aside"); }

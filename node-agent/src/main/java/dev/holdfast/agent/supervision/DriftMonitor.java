@@ -31,7 +31,7 @@ public final class DriftMonitor {
         this.engine = engine;
         this.executor = executor;
         this.supervisor = supervisor;
-        if (engine.isRunning() && executor.record().assignment().isPresent()) {
+        if (engine.localServer().isRunning() && executor.record().assignment().isPresent()) {
             // What the previous agent process had found is lost.
             engine.problems().update(SOURCE, List.of(auditFailed("has not been checked since its agent started")));
         }
@@ -43,8 +43,8 @@ public final class DriftMonitor {
      */
     public void check() {
         AgentRecord record = executor.record();
-        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.isReady()) {
-            engine.resetAudit();
+        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.localServer().isReady()) {
+            engine.audit().resetAudit();
             engine.problems().clear(SOURCE);
             return;
         }
@@ -57,10 +57,10 @@ public final class DriftMonitor {
         }
         audited = Optional.of(inputs);
         audit("postgresql.auto.conf", this::removeOverrides, failures);
-        audit("the prerequisites of failover", engine::auditServer, failures);
+        audit("the prerequisites of failover", engine.audit()::auditServer, failures);
         audit("the prepared transactions", () -> reloadPreparedTransactions(record), failures);
         if (record.servesAsPrimary()) {
-            audit("durability", () -> engine.auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE)), failures);
+            audit("durability", () -> engine.audit().auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE)), failures);
         }
         engine.problems().update(SOURCE, failures);
     }
@@ -68,22 +68,22 @@ public final class DriftMonitor {
     /** A finding is reported only for as long as the checks repeat it. */
     private boolean hasFindings() {
         return !engine.problems().current().isEmpty()
-                || engine.recentDrifts().stream().anyMatch(Drift::ongoing);
+                || engine.audit().recentDrifts().stream().anyMatch(Drift::ongoing);
     }
 
     private void removeOverrides() throws PostgresException {
-        if (engine.hasSettingOverrides() && supervisor.status().observation().isPresent()) {
-            executor.runIfIdle("remove overrides of managed settings", _ -> engine.removeSettingOverrides());
+        if (engine.audit().hasSettingOverrides() && supervisor.status().observation().isPresent()) {
+            executor.runIfIdle("remove overrides of managed settings", _ -> engine.audit().removeSettingOverrides());
         }
     }
 
     /** A standby that a failover has detached or prepared is not restarted. */
     private void reloadPreparedTransactions(AgentRecord record) throws PostgresException {
-        if (engine.auditTwoPhaseState() && record.upstreamAddress().isPresent() && !record.countsAsPrepared()) {
+        if (engine.audit().auditTwoPhaseState() && record.upstreamAddress().isPresent() && !record.countsAsPrepared()) {
             audited = Optional.empty();
             executor.runIfIdle("restart the standby to load its prepared transactions", current -> {
-                if (current.equals(record) && engine.auditTwoPhaseState()) {
-                    engine.shutDown();
+                if (current.equals(record) && engine.audit().auditTwoPhaseState()) {
+                    engine.localServer().stop();
                     engine.resumeStandby(current.upstreamAddress());
                 }
             });

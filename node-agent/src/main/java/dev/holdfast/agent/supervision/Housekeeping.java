@@ -22,21 +22,21 @@ public final class Housekeeping {
 
     /** Prevents the server log from filling the disk that holds the agent record. */
     public void rotateServerLog() {
-        engine.problems().run("rotate the server log", engine::rotateLog);
+        engine.problems().run("rotate the server log", engine.maintenance()::rotateLog);
     }
 
     public void deleteReplaced() {
-        engine.problems().run("delete replaced data directories", () -> engine.deleteReplaced(retention, maxCopies));
+        engine.problems().run("delete replaced data directories", () -> engine.maintenance().deleteReplaced(retention, maxCopies));
     }
 
     /** Archives WAL that PostgreSQL no longer archives after a primary was replaced. */
     public void archiveLeftoverWal() {
         try {
-            engine.archiveLeftoverWal();
+            engine.maintenance().archiveLeftoverWal();
             engine.problems().clear(ARCHIVING);
         } catch (PostgresException e) {
             // A server that is starting or stopping rejects the queries of a pass.
-            if (engine.isReady()) {
+            if (engine.localServer().isReady()) {
                 engine.problems().recordFailure(ARCHIVING, String.valueOf(e.getMessage()));
             }
         } catch (InterruptedException e) {

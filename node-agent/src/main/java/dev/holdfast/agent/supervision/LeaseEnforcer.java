@@ -39,8 +39,8 @@ public final class LeaseEnforcer {
     }
 
     private void killAndFence(AgentRecord record) throws PostgresException, InterruptedException {
-        if (engine.isRunning()) {
-            engine.kill();
+        if (engine.localServer().isRunning()) {
+            engine.localServer().kill();
         }
         if (record.fenced().isEmpty()) {
             executor.fenceSelf("the primary lease expired");

@@ -74,7 +74,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         this.timings = timings;
         this.nanoClock = nanoClock;
         this.writeHistory = new WriteHistory(uptime);
-        this.monitor = engine.newMonitor();
+        this.monitor = engine.queries().newMonitor();
         this.dataPresence = new DataPresence(engine);
         this.status = ServerStatus.unknown(nanoClock.getAsLong());
     }
@@ -88,12 +88,12 @@ public final class PostgresSupervisor implements AutoCloseable {
 
     /** Returns whether the server must not serve. A primary that is stepping down serves until its shutdown starts. */
     public boolean isFenced(AgentRecord record) {
-        return record.fenced().isPresent() && !(executor.isSteppingDown() && engine.isReady());
+        return record.fenced().isPresent() && !(executor.isSteppingDown() && engine.localServer().isReady());
     }
 
     /** Returns whether a fenced server has stopped, and no restart of it or of the agent can make it a primary. */
     public boolean isDurablyFenced(AgentRecord record) {
-        return record.fenced().isPresent() && executor.isFencePersisted() && engine.hasStoppedAsStandby();
+        return record.fenced().isPresent() && executor.isFencePersisted() && engine.queries().hasStoppedAsStandby();
     }
 
     /**
@@ -171,7 +171,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         long startedAt = nanoClock.getAsLong();
         AgentRecord record = executor.record();
         boolean idle = executor.isIdle();
-        boolean running = engine.isUp();
+        boolean running = engine.queries().isUp();
         try {
             Optional<ServerObservation> observed = running ? observe() : Optional.empty();
             StandbyReplies replies = observed.map(
@@ -247,10 +247,10 @@ public final class PostgresSupervisor implements AutoCloseable {
             detail = record.fenced().map(AgentRecord.Fenced::reason);
         } else if (running) {
             // A server that is up but does not respond to the agent may still be serving clients.
-            boolean up = observed.isPresent() || engine.isReady();
+            boolean up = observed.isPresent() || engine.localServer().isReady();
             state = !up
                     ? PostgresState.STARTING
-                    : engine.areClientsBlocked() ? PostgresState.CLOSED : PostgresState.RUNNING;
+                    : engine.queries().areClientsBlocked() ? PostgresState.CLOSED : PostgresState.RUNNING;
         } else if (absent) {
             state = PostgresState.ABSENT;
         } else {
@@ -276,8 +276,8 @@ public final class PostgresSupervisor implements AutoCloseable {
                 fenced,
                 record.assignment().map(RoleAssignment::role),
                 fenced ? status.state() != PostgresState.FENCED : running,
-                engine.isMarkedAsStandby(),
-                idle && running && record.upstreamAddress().isPresent() && engine.lacksUpstream(observed),
+                engine.queries().isMarkedAsStandby(),
+                idle && running && record.upstreamAddress().isPresent() && engine.queries().lacksUpstream(observed),
                 backoffElapsed));
         boolean started = switch (step) {
             case NOTHING -> false;
@@ -301,7 +301,7 @@ public final class PostgresSupervisor implements AutoCloseable {
                 });
             case MARK_AS_STANDBY -> {
                 // Only when idle, because a command may be about to start it as a primary.
-                executor.runIfIdle("mark the stopped server as a standby", current -> engine.markAsStandby());
+                executor.runIfIdle("mark the stopped server as a standby", current -> engine.localServer().markAsStandby());
                 yield false;
             }
         };
@@ -319,7 +319,7 @@ public final class PostgresSupervisor implements AutoCloseable {
             return;
         }
         SyncQuorum quorum = record.syncQuorum().orElse(SyncQuorum.NONE);
-        boolean clientsBlocked = engine.areClientsBlocked();
+        boolean clientsBlocked = engine.queries().areClientsBlocked();
         boolean quorumConfirmed = isConfirmedByQuorum(unverifiedSince, clientsBlocked, quorum, observed);
         IsolationDecider.Step step = IsolationDecider.decide(
                 connectivity(unverifiedSince, quorum, replies, quorumConfirmed, clientsBlocked),
@@ -384,7 +384,7 @@ public final class PostgresSupervisor implements AutoCloseable {
             return false;
         }
         if (roleMarker.isEmpty() || !roleMarker.get().unverifiedSince().equals(unverifiedSince)) {
-            roleMarker = Optional.of(new RoleMarker(unverifiedSince, engine.writeWalMarker()));
+            roleMarker = Optional.of(new RoleMarker(unverifiedSince, engine.localServer().writeWalMarker()));
             return false;
         }
         return observed.get().isFlushedByQuorum(quorum, roleMarker.get().end());

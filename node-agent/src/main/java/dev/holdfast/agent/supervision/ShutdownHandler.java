@@ -20,12 +20,12 @@ public final class ShutdownHandler implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!stopsServer || !engine.isRunning()) {
+        if (!stopsServer || !engine.localServer().isRunning()) {
             return;
         }
         try {
             log.info("Stopping PostgreSQL, because holdfast.agent.stop-with-agent is set");
-            engine.shutDown();
+            engine.localServer().stop();
         } catch (PostgresException e) {
             log.error("Cannot stop PostgreSQL during agent shutdown; it is still running", e);
         } catch (InterruptedException e) {

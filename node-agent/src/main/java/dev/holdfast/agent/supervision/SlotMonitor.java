@@ -70,11 +70,11 @@ public final class SlotMonitor {
         // A quorum whose change was interrupted is not recorded yet, and must not be removed.
         if (hasOutdatedStandbySlots(record)
                 && local.observe().synchronousStandbyNames().isEmpty()) {
-            local.apply(asyncSettings(), local.dataDirectory().areClientsBlocked());
+            local.configuration().apply(asyncSettings(), local.dataDirectory().areClientsBlocked());
         }
     }
 
     private ManagedSettings asyncSettings() throws PostgresException {
-        return local.primarySettings(Optional.of(ManagedSettings.formatAny(SyncQuorum.NONE)));
+        return local.configuration().primarySettings(Optional.of(ManagedSettings.formatAny(SyncQuorum.NONE)));
     }
 }

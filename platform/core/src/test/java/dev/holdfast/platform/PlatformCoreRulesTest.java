@@ -37,7 +37,7 @@ class PlatformCoreRulesTest {
     @ArchTest
     static final ArchRule postgresAdapterExposesOnlyItsConfiguration = classes()
             .that()
-            .resideInAPackage("dev.holdfast.platform.store.postgres")
+            .resideInAPackage("dev.holdfast.platform.postgres")
             .and()
             .areTopLevelClasses()
             .and()
@@ -49,5 +49,5 @@ class PlatformCoreRulesTest {
 
     @ArchTest
     static final ArchRule noCycles =
-            slices().matching("dev.holdfast.platform.(**)").should().beFreeOfCycles();
+            ArchitectureRules.NO_PACKAGE_CYCLES;
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.endtoend;
 
-import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
+import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.endtoend.DatabaseControl.Durability;
-import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
+import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -2,7 +2,7 @@ package dev.holdfast.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
+import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import dev.holdfast.quickstart.node.SampleNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
+import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
+import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.testing.TestIssuer;
 import java.io.ByteArrayOutputStream;

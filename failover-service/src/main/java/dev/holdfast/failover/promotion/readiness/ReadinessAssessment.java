@@ -67,7 +67,7 @@ public record ReadinessAssessment(FailoverConditions conditions) {
     }
 
     private void addPolicyObstacles(List<Condition> findings) {
-        Optional<Rejection> stale = conditions.staleRecordRejection();
+        Optional<Rejection> stale = conditions.rejections().staleRecordRejection();
         boolean isRestoring = stale.map(Rejection::code).equals(Optional.of(Rejection.Code.RESTORE_IN_PROGRESS));
         addIfRejected(findings, isRestoring ? ConditionType.RESTORE_IN_PROGRESS : ConditionType.STALE_RECORD, stale);
         FailoverPhase phase = conditions.record().phase();
@@ -84,13 +84,13 @@ public record ReadinessAssessment(FailoverConditions conditions) {
                     "The observers have no verdict on " + conditions.primary()
                             + ", so the loss of its host would not be detected"));
         }
-        addIfRejected(findings, ConditionType.BACKOFF, conditions.backoffRejection());
-        addIfRejected(findings, ConditionType.FLAPPING, conditions.flappingRejection());
+        addIfRejected(findings, ConditionType.BACKOFF, conditions.rejections().backoffRejection());
+        addIfRejected(findings, ConditionType.FLAPPING, conditions.rejections().flappingRejection());
     }
 
     private void addStandbyObstacles(List<Condition> findings, Optional<NodeId> candidate) {
         Optional<Rejection> rejection =
-                conditions.standbysRejection().or(() -> new CandidateSelector(conditions).readyStandbysRejection());
+                conditions.rejections().standbysRejection().or(() -> new CandidateSelector(conditions).readyStandbysRejection());
         if (rejection.isPresent()) {
             ConditionType type = switch (rejection.get().code()) {
                 case TOO_FEW_STANDBYS -> ConditionType.TOO_FEW_STANDBYS;
@@ -255,7 +255,7 @@ public record ReadinessAssessment(FailoverConditions conditions) {
                 && new DriftTracker(conditions).subscriptionRisk().isEmpty()
                 && conditions.rollback().isEmpty()
                 && conditions.otherNodes().stream().noneMatch(conditions::isAheadOfPrimary)
-                && conditions.staleRecordRejection().isEmpty();
+                && conditions.rejections().staleRecordRejection().isEmpty();
         return proven ? DataLoss.NONE : DataLoss.UNKNOWN;
     }
 

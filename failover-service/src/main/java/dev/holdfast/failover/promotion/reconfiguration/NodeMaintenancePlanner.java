@@ -78,7 +78,7 @@ public final class NodeMaintenancePlanner {
     /** Requires a healthy primary and no running failover or switchover. */
     private static Optional<Rejection> notSteadyRejection(FailoverConditions conditions) {
         return conditions.isOperationRunning()
-                ? conditions.inProgressRejection()
+                ? conditions.rejections().inProgressRejection()
                 : unhealthyPrimaryRejection(conditions);
     }
 

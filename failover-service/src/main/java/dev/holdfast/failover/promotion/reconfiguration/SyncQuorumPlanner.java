@@ -70,7 +70,7 @@ public record SyncQuorumPlanner(FailoverConditions conditions) {
     public Optional<Rejection> degradeRejection() {
         if (conditions.record().phase() == FailoverPhase.FENCING
                 || !conditions.primaryState().confirmed()) {
-            return conditions.inProgressRejection();
+            return conditions.rejections().inProgressRejection();
         }
         if (conditions.freshReport(conditions.primary()).isEmpty()) {
             return Optional.of(new Rejection(

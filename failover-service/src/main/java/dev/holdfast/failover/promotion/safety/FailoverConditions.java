@@ -40,7 +40,9 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
     /** An agent that was lost earlier says nothing about its server now. Exceeds the 5 s poll of an idle cluster. */
     private static final Duration RECENT_AGENT_LOSS = Duration.ofSeconds(10);
 
-    public PrimaryRecord record() {
+    public FailoverRejections rejections() { return new FailoverRejections(this); }
+
+public PrimaryRecord record() {
         return snapshot.record();
     }
 
@@ -195,12 +197,7 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
         return disconnected * 2 > snapshot.members().size()
                 && disconnected >= guaranteed.standbysToDetach()
                 && !snapshot.paused()
-                && attemptRejection().isEmpty();
-    }
-
-    /** Returns why no automatic failover can be attempted, however certain the primary's failure is. */
-    private Optional<Rejection> attemptRejection() {
-        return backoffRejection().or(this::flappingRejection).or(this::standbysRejection);
+                && rejections().attemptRejection().isEmpty();
     }
 
     /** Returns the evidence that the primary started with data that was rolled back; empty if there is none. */
@@ -283,7 +280,7 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
     public boolean isBlockedByFailedVerification() {
         return isBlockedBy(Rejection.Code.VERIFICATION_FAILED)
                 && !isPrimarySuspect()
-                && staleRecordRejection().isEmpty();
+                && rejections().staleRecordRejection().isEmpty();
     }
 
     private boolean isBlockedBy(Rejection.Code code) {
@@ -303,7 +300,7 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
     }
 
     public boolean isPrimaryHealthy() {
-        return staleRecordRejection().isEmpty()
+        return rejections().staleRecordRejection().isEmpty()
                 && snapshot.verdict() == HealthStatus.HEALTHY
                 && !isPrimaryDisconnected()
                 && writesStalledFor(primary()).isEmpty()
@@ -433,48 +430,6 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
                 .isPresent();
     }
 
-    /**
-     * Returns a rejection if agents have accepted commands from a newer record. The stored guarantees may have been
-     * withdrawn since then, so no action is taken, even if the record's own token grows, until an operator adopts the
-     * current primary.
-     */
-    public Optional<Rejection> staleRecordRejection() {
-        Optional<Rejection> known = record().blocked()
-                .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD
-                        || rejection.code() == Rejection.Code.RESTORE_IN_PROGRESS);
-        return known.or(() -> snapshot.reports().values().stream()
-                .filter(report -> isPrimaryOrSyncStandby(report.node()))
-                .filter(report -> report.acceptedToken().compareTo(record().fencingToken()) > 0)
-                .max(Comparator.comparing(NodeObservation::acceptedToken))
-                .map(report -> new Rejection(
-                        Rejection.Code.STALE_RECORD,
-                        report.node() + " has accepted step "
-                                + report.acceptedToken().step() + " of epoch "
-                                + report.acceptedToken().epoch() + ", but the store is at step "
-                                + record().fencingToken().step() + " of epoch "
-                                + record().fencingToken().epoch()
-                                + "; the store is outdated, or another control plane also manages the cluster")));
-    }
-
-    /** A joining node may still have a fencing token from an unrelated, earlier record. */
-    private boolean isPrimaryOrSyncStandby(NodeId node) {
-        return node.equals(primary())
-                || primaryState().desired().standbys().contains(node)
-                || primaryState().guaranteed().standbys().contains(node);
-    }
-
-    /** Returns the rejection of a request that must wait for the failover or switchover in progress. */
-    public Optional<Rejection> inProgressRejection() {
-        return rejection(
-                Rejection.Code.OPERATION_IN_PROGRESS,
-                "only one operation can run at a time; the cluster is in phase "
-                        + record().phase()
-                        + record().activeFailover()
-                                .map(activeFailover ->
-                                        " (" + activeFailover.kind() + ", " + activeFailover.cause() + ")")
-                                .orElse(""));
-    }
-
     /** Returns the facts that an event records about the decision. */
     public Map<String, String> evidence() {
         PrimaryRecord record = snapshot.record();
@@ -497,143 +452,6 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
                                 + report.acceptedToken().epoch() + ", "
                                 + report.age().toMillis() + " ms ago"));
         return evidence;
-    }
-
-    /** Returns why no automatic failover can start; empty if one can. */
-    public Optional<Rejection> automaticFailoverRejection() {
-        Optional<Rejection> stale = staleRecordRejection();
-        if (stale.isPresent()) {
-            return stale;
-        }
-        if (snapshot.paused()) {
-            return rejection(Rejection.Code.PAUSED, "automatic failover is paused");
-        }
-        if (isUnconfirmedPrimaryStarting() && !isPrimaryStuck()) {
-            return rejection(
-                    Rejection.Code.VERDICT_UNKNOWN,
-                    primary()
-                            + " was promoted without confirmation, and its server is starting;"
-                            + " a failover would interrupt that");
-        }
-        if (primaryState().confirmed()
-                && snapshot.verdict() != HealthStatus.UNHEALTHY
-                && !isPrimaryCrashed()
-                && !isPrimaryDisconnected()
-                && !isPrimaryStuck()) {
-            return rejection(
-                    Rejection.Code.VERDICT_UNKNOWN,
-                    "no quorum of observers reports " + primary() + " as UNHEALTHY; the verdict is "
-                            + snapshot.verdict()
-                            + new PrimaryDowntime(this)
-                                    .downSince()
-                                    .map(since -> "; it has been down since " + since + ", and its start timeout is "
-                                            + policy().timing().start().toMillis() + " ms")
-                                    .orElse(""));
-        }
-        if (primaryState().confirmed() && isPrimaryServing()) {
-            return rejection(
-                    Rejection.Code.PRIMARY_STILL_SERVING,
-                    "the observers report " + primary() + " as " + snapshot.verdict()
-                            + ", but its agent reports that it is serving as the primary"
-                            + (lacksQuorumGuarantee() ? "" : " with enough standbys connected"));
-        }
-        Optional<Rejection> rejected = attemptRejection();
-        // Do not stop a starting server for a candidate that could not be promoted afterward.
-        return rejected.isPresent() || !isPrimaryStuck()
-                ? rejected
-                : new CandidateSelector(this).readyStandbysRejection();
-    }
-
-    /** Returns the wait after an aborted attempt, with the errors that agents report. */
-    public Optional<Rejection> backoffRejection() {
-        if (!snapshot.now().isBefore(record().notBefore())) {
-            return Optional.empty();
-        }
-        String causes = snapshot.members().stream()
-                .flatMap(member -> freshReport(member.id())
-                        .flatMap(report -> report.conditions().commandFailure())
-                        .map(failure -> "; " + member.id() + ": " + failure)
-                        .stream())
-                .collect(Collectors.joining());
-        return rejection(
-                Rejection.Code.RECENTLY_ABORTED,
-                "the last attempt was aborted, and the next starts at " + record().notBefore() + causes);
-    }
-
-    public Optional<Rejection> flappingRejection() {
-        FailoverPolicy.Flapping flapping = policy().flapping();
-        long recent = record().failovers().stream()
-                .filter(at -> at.plus(flapping.window()).isAfter(snapshot.now()))
-                .count();
-        return primaryState().confirmed() && recent >= flapping.limit()
-                ? rejection(
-                        Rejection.Code.FLAPPING,
-                        recent + " automatic failovers occurred within " + flapping.window()
-                                + "; an operator must acknowledge them before the next one")
-                : Optional.empty();
-    }
-
-    /**
-     * In async durability, returns whether an unconfirmed primary was promoted and is in recovery. Its lease is not
-     * renewed during fencing, which stops the server, so repeated failover attempts would never let it finish.
-     */
-    private boolean isUnconfirmedPrimaryStarting() {
-        return reliesOnLease()
-                && !primaryState().confirmed()
-                && freshReport(primary())
-                        .filter(report -> report.role() == Role.PRIMARY && report.postgres() == Postgres.STARTING)
-                        .isPresent();
-    }
-
-    /** Returns why the reachable standbys cannot support a failover. */
-    public Optional<Rejection> standbysRejection() {
-        Optional<Rejection> conflict = new RollbackCheck(this).conflictingHistoriesRejection();
-        if (conflict.isPresent()) {
-            return conflict;
-        }
-        if (!primaryState().confirmed()
-                && freshReport(primary()).filter(NodeObservation::canBeDetached).isPresent()) {
-            return Optional.empty();
-        }
-        List<NodeId> ready = readyStandbys();
-        int needed = lacksQuorumGuarantee() || isDataLossAllowed()
-                ? 1
-                : rules.requiredDetachCount(primaryState().guaranteed());
-        if (usesFenceHook() && ready.isEmpty()) {
-            return rejection(
-                    Rejection.Code.TOO_FEW_STANDBYS, "no standby is HEALTHY, so there is no candidate to promote");
-        }
-        if (!lacksQuorumGuarantee()
-                && !isDataLossAllowed()
-                && primaryState().guaranteed().guaranteesNothing()) {
-            return rejection(
-                    Rejection.Code.TOO_FEW_STANDBYS, "no standby is yet proven to have every acknowledged write");
-        }
-        List<NodeId> inQuorum = lacksQuorumGuarantee() || isDataLossAllowed()
-                ? ready
-                : ready.stream()
-                        .filter(primaryState().guaranteed().standbys()::contains)
-                        .toList();
-        if (inQuorum.size() < needed) {
-            return rejection(
-                    Rejection.Code.TOO_FEW_STANDBYS,
-                    describeMissingStandbys(inQuorum) + "a failover needs " + needed + " of the standbys of quorum "
-                            + primaryState().guaranteed() + ", and " + inQuorum.size()
-                            + (inQuorum.size() == 1 ? " is" : " are") + " ready");
-        }
-        if (ready.stream().noneMatch(this::isEligible)) {
-            return rejection(Rejection.Code.NO_CANDIDATE, "every reachable standby is tagged nofailover: " + ready);
-        }
-        return Optional.empty();
-    }
-
-    private String describeMissingStandbys(List<NodeId> ready) {
-        return otherNodes().stream()
-                .filter(node -> !ready.contains(node))
-                .sorted()
-                .flatMap(node -> NodeDiagnosis.of(this, node).stream())
-                .map(diagnosis -> diagnosis + "; ")
-                .collect(Collectors.joining());
     }
 
     public boolean isEligible(NodeId node) {
@@ -756,9 +574,5 @@ return latestReport(primary())
                 && record().activeFailover()
                         .filter(failover -> failover.kind() == ActiveFailover.Kind.AUTOMATIC_FAILOVER)
                         .isPresent();
-    }
-
-    private static Optional<Rejection> rejection(Rejection.Code code, String reason) {
-        return Optional.of(new Rejection(code, Objects.requireNonNull(reason)));
     }
 }

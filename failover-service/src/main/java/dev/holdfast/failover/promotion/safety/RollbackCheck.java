@@ -98,7 +98,7 @@ public record RollbackCheck(FailoverConditions conditions) {
     /** Stores the evidence before a transition starts a new epoch, in which the standbys' reports no longer count. */
     public FailoverConditions withRollbackRecorded() {
         PrimaryRecord record = conditions.record();
-        return conditions.staleRecordRejection().isPresent()
+        return conditions.rejections().staleRecordRejection().isPresent()
                 ? conditions
                 : conditions.with(record.with(record.drift().withRollback(detectedRollback())));
     }

@@ -128,8 +128,8 @@ public final class InPlaceRewind {
         EngineSettings settings = local.settings();
         DataDirectory data = local.dataDirectory();
         // If anyone starts it while standby.signal is missing, its commits wait forever.
-        ManagedSettings fenced = local.standbySettings(Optional.empty());
-        local.configure(
+        ManagedSettings fenced = local.configuration().standbySettings(Optional.empty());
+        local.configuration().configure(
                 settings.effectiveRestoreCommand()
                         .map(fenced::withRestoreCommand)
                         .orElse(fenced),

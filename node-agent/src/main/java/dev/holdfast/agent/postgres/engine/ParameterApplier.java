@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.engine;
 
+import dev.holdfast.agent.postgres.process.ServerConfiguration;
+
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -206,9 +208,9 @@ final class ParameterApplier {
     private void reload(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
         ServerObservation observed = local.observe();
         ManagedSettings settings = observed.inRecovery()
-                ? local.standbySettings(upstream)
-                : local.primarySettings(Optional.of(observed.synchronousStandbyNames()));
-        local.apply(settings, local.dataDirectory().areClientsBlocked());
+                ? local.configuration().standbySettings(upstream)
+                : local.configuration().primarySettings(Optional.of(observed.synchronousStandbyNames()));
+        local.configuration().apply(settings, local.dataDirectory().areClientsBlocked());
     }
 
     /** Reloads the files, which an operator may have edited, and returns the errors and pending restarts. */
@@ -218,7 +220,7 @@ final class ParameterApplier {
             Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
             PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
             boolean reloaded =
-                    local.poller().pollUntil(timeout, () -> LocalServer.hasReloadedSince(before, connection));
+                    local.poller().pollUntil(timeout, () -> ServerConfiguration.hasReloadedSince(before, connection));
             cached = Optional.empty();
             return reloaded
                     ? new ReloadResponse(

@@ -65,14 +65,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Performs the operations that commands request on the node's server. Every action is idempotent: after a crash at any
  * step, it continues from the state that it finds. Actions must be called one at a time, and an interrupt cancels them.
- * Queries such as {@link #observe} and {@link #isRunning} are safe at any time.
+ * Queries are safe at any time.
  */
 public final class PostgresEngine {
-
-    private static final Logger log = LoggerFactory.getLogger(PostgresEngine.class);
-
-    /** The timeout for state queries, which the caller repeats soon. */
-    private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(1);
 
     private final EngineSettings settings;
     private final PostgresBinaries binaries;
@@ -80,8 +75,7 @@ public final class PostgresEngine {
     private final LocalServer local;
     private final DataDirectorySwap swap;
     private final DivergedWalTracker divergedWal;
-    private final LeftoverWalArchiver walArchiver;
-    private final RejoinGate gate;
+    
     private final StandbySetup standbySetup;
     private final StandbyStarter standbyStarter;
     private final SyncQuorumApplier quorumApplier;
@@ -89,12 +83,11 @@ public final class PostgresEngine {
     private final GracefulShutdown shutdown;
     private final RestartDeduplicator restarts;
     private final ParameterApplier parameterApplier;
-    private final ConsistencyCheckExecutor checks;
+    
     private final StagedRestore stagedRestore;
-    private final DurabilityAudit audit;
-    private final FailoverPrerequisites prerequisites;
-    private volatile Optional<Integer> diskUsedPercent = Optional.empty();
-    private volatile boolean isDiskFull;
+    private final ServerQueries queries;
+private final ServerAudit audit;
+private final DataMaintenance maintenance;
     private volatile Optional<InitdbError> initdbError = Optional.empty();
 
     private record InitdbError(InitdbOptions options, String message) {}
@@ -105,15 +98,14 @@ public final class PostgresEngine {
         this.binaries = binaries;
         this.clock = clock;
         this.local = new LocalServer(settings, binaries, poller, new DriftLog(clock, poller::now), onChange);
-        this.audit = new DurabilityAudit(local);
-        this.prerequisites = new FailoverPrerequisites(local);
+        
 
         this.swap = new DataDirectorySwap(settings.data());
         this.divergedWal = new DivergedWalTracker(settings.logFile().resolveSibling("diverged-tail.json"), local);
-        this.walArchiver = new LeftoverWalArchiver(local, binaries, swap, clock);
+        LeftoverWalArchiver walArchiver = new LeftoverWalArchiver(local, binaries, swap, clock);
         DataDirectoryCopier copier = new DataDirectoryCopier(settings, binaries, swap);
         this.stagedRestore = new StagedRestore(local, swap, copier);
-        this.gate = new RejoinGate(local, walArchiver);
+        RejoinGate gate = new RejoinGate(local, walArchiver);
         local.setStartGate(gate);
         this.standbySetup = new StandbySetup(
                 local,
@@ -131,7 +123,10 @@ public final class PostgresEngine {
         this.shutdown = new GracefulShutdown(local);
         this.restarts = new RestartDeduplicator(settings);
         this.parameterApplier = new ParameterApplier(local, binaries);
-        this.checks = new ConsistencyCheckExecutor(local);
+        
+this.queries = new ServerQueries(local, swap);
+this.audit = new ServerAudit(local, gate);
+this.maintenance = new DataMaintenance(local, swap, walArchiver, clock);
     }
 
     /**
@@ -161,7 +156,7 @@ public final class PostgresEngine {
      */
     public ActionResult create(Map<String, String> parameters, Optional<InitdbOptions> initdb)
             throws PostgresException, InterruptedException {
-        if (!hasData()) {
+        if (!queries.hasData()) {
             Optional<String> doubt = swap.doubtAboutAbsence();
             if (doubt.isPresent()) {
                 throw new PostgresException("No database is created, because this node " + doubt.get());
@@ -169,7 +164,7 @@ public final class PostgresEngine {
             binaries.majorVersion();
             swap.discardStaging();
             try {
-                runInitdb(swap.stagingDirectory(), initdb);
+                new Initdb(settings, binaries).run(swap.stagingDirectory(), initdb);
                 initdbError = Optional.empty();
             } catch (PostgresException e) {
                 initdbError = initdb.map(options -> new InitdbError(options, String.valueOf(e.getMessage())));
@@ -188,7 +183,7 @@ public final class PostgresEngine {
     /** Returns why {@code initdb} last failed, if it failed with these options and the node still has no data. */
     public Optional<String> initdbError(InitdbOptions options) {
         return initdbError
-                .filter(error -> error.options().equals(options) && !hasData())
+                .filter(error -> error.options().equals(options) && !queries.hasData())
                 .map(InitdbError::message);
     }
 
@@ -225,7 +220,13 @@ public final class PostgresEngine {
         return local;
     }
 
-    public PostgresBinaries binaries() {
+    public ServerQueries queries() { return queries; }
+
+public ServerAudit audit() { return audit; }
+
+public DataMaintenance maintenance() { return maintenance; }
+
+public PostgresBinaries binaries() {
         return binaries;
     }
 
@@ -252,7 +253,7 @@ public final class PostgresEngine {
      * @throws PostgresException if the running server cannot be queried, or its managed settings cannot be read
      */
     public boolean isDetached() throws PostgresException {
-        return local.isRunning() && standbySetup.isDetached(observe());
+        return local.isRunning() && standbySetup.isDetached(local.observe());
     }
 
     /**
@@ -281,7 +282,7 @@ public final class PostgresEngine {
      * @throws PostgresException if the server is running but cannot be queried
      */
     public boolean isPrepared(SyncQuorum quorum) throws PostgresException {
-        return local.isRunning() && Promoter.isPrepared(quorum, observe());
+        return local.isRunning() && Promoter.isPrepared(quorum, local.observe());
     }
 
     /**
@@ -326,7 +327,7 @@ public final class PostgresEngine {
      * @throws InterruptedException if interrupted while waiting, for up to a second, for the flush LSN to advance
      */
     public boolean isFollowing(Endpoint upstream) throws PostgresException, InterruptedException {
-        return local.isRunning() && standbySetup.isFollowing(upstream, observe());
+        return local.isRunning() && standbySetup.isFollowing(upstream, local.observe());
     }
 
     /**
@@ -348,15 +349,6 @@ public final class PostgresEngine {
      */
     public List<DivergedWal> divergedWal() throws PostgresException {
         return divergedWal.recentDivergences();
-    }
-
-    /**
-     * Returns the fencing token of the command that cloned the current data, or empty for original data.
-     *
-     * @throws PostgresException if the file that holds the token is unreadable or malformed
-     */
-    public Optional<FencingToken> clonedBy() throws PostgresException {
-        return local.clonedBy();
     }
 
     /**
@@ -384,27 +376,6 @@ public final class PostgresEngine {
     public ActionResult fence(boolean fast) throws PostgresException, InterruptedException {
         shutdown.fence(fast);
         return ActionResult.of("stopped");
-    }
-
-    /**
-     * Kills the server promptly, regardless of any running action. Safe at any time.
-     *
-     * @throws PostgresException if {@code SIGQUIT} cannot be sent to the postmaster; no process is killed then
-     * @throws InterruptedException if interrupted after {@code SIGQUIT} was sent, but before the remaining processes
-     *     were killed
-     */
-    public void kill() throws PostgresException, InterruptedException {
-        local.kill();
-    }
-
-    /**
-     * Shuts the server down cleanly, without changing its role.
-     *
-     * @throws PostgresException if the postmaster cannot be signaled, or a process remains even after it was killed
-     * @throws InterruptedException if interrupted during a wait; a shutdown that has begun continues
-     */
-    public void shutDown() throws PostgresException, InterruptedException {
-        local.stop();
     }
 
     /**
@@ -479,18 +450,6 @@ public final class PostgresEngine {
     }
 
     /**
-     * Returns whether no server process is running, and the next start is as a standby without an upstream.
-     *
-     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
-     */
-    public boolean isFenced() throws PostgresException {
-        return !local.hasProcesses()
-                && (!local.dataDirectory().mayExist()
-                        || (local.dataDirectory().hasStandbySignal()
-                                && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()))));
-    }
-
-    /**
      * Starts the server as a standby. It connects to the upstream, if any, once their WAL has been compared.
      *
      * @throws PostgresException if the node is not a standby, the settings cannot be applied, or the server does not
@@ -515,18 +474,6 @@ public final class PostgresEngine {
     }
 
     /**
-     * Returns whether the server is a standby without an upstream. The observation is empty if it does not respond.
-     *
-     * @throws PostgresException if there is no observation, and the managed settings cannot be computed or read
-     */
-    public boolean lacksUpstream(Optional<ServerObservation> observed) throws PostgresException {
-        return observed.isPresent()
-                ? observed.get().inRecovery()
-                        && observed.get().primaryConninfo().isEmpty()
-                : isMarkedAsStandby() && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()));
-    }
-
-    /**
      * Starts a primary again, and accepts clients when its synchronous standbys have all of its WAL.
      *
      * @throws PostgresException if the server is stopped and its WAL ends before {@code minimumPosition}, or it cannot
@@ -538,104 +485,8 @@ public final class PostgresEngine {
         return promoter.resume(quorum, minimumPosition);
     }
 
-    /**
-     * Writes and flushes a small file beside the data and the WAL. Blocks for as long as storage does. Safe at any
-     * time.
-     *
-     * @throws IOException if the server is running, and an existing probe file cannot be written or flushed
-     */
-    public void probeStorage() throws IOException {
-        // A stopped server's directory may be in the middle of a copy or rewind.
-        if (local.isRunning()) {
-            local.dataDirectory().probeStorage();
-        }
-    }
-
-    /** Measures the disk usage, also of a stopped server. Blocks for as long as storage does. Safe at any time. */
-    public void measureDiskUsage() {
-        diskUsedPercent = local.dataDirectory().diskUsedPercent();
-        isDiskFull = local.dataDirectory().isDiskFull();
-    }
-
-    /** Returns whether the last {@link #measureDiskUsage} found no room for tables to grow. */
-    public boolean isDiskFull() {
-        return isDiskFull;
-    }
-
-    /** Returns the result of the last {@link #measureDiskUsage}, without blocking. */
-    public Optional<Integer> diskUsedPercent() {
-        return diskUsedPercent;
-    }
-
-    /** Returns the most recent drift, oldest first. */
-    public List<Drift> recentDrifts() {
-        return local.driftLog().recentDrifts();
-    }
-
-    /**
-     * Returns whether {@code postgresql.auto.conf} overrides a setting that failover depends on.
-     *
-     * @throws PostgresException if {@code postgresql.auto.conf} or the file with the managed settings exists but cannot
-     *     be read
-     */
-    public boolean hasSettingOverrides() throws PostgresException {
-        return !new SettingOverrides(local.dataDirectory()).find().isEmpty();
-    }
-
-    /**
-     * Removes those overrides and reloads the running server.
-     *
-     * @throws PostgresException if {@code postgresql.auto.conf} cannot be read or replaced, or the server cannot be
-     *     told to reload. In the last case, it keeps the overriding values until its next reload
-     */
-    public void removeSettingOverrides() throws PostgresException {
-        local.removeOverrides(local.dataDirectory());
-        local.queryValue("SELECT pg_reload_conf()");
-    }
-
     public ProblemRegistry problems() {
         return local.problems();
-    }
-
-    /** Discards what {@link #auditServer} found, because the server has stopped. For the same thread. */
-    public void resetAudit() {
-        prerequisites.reset();
-        local.activity().reset();
-    }
-
-    /**
-     * Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}.
-     *
-     * @throws PostgresException if the server cannot be queried. Findings are reported as drift or problems instead
-     */
-    public void auditServer() throws PostgresException {
-        prerequisites.check();
-        audit.checkFsync();
-        audit.checkSubscriptions();
-    }
-
-    /**
-     * Returns whether the running server is a standby that needs a restart; see {@link RejoinGate#auditTwoPhaseState}.
-     *
-     * @throws PostgresException if the server or its two-phase state files cannot be examined
-     */
-    public boolean auditTwoPhaseState() throws PostgresException {
-        return gate.auditTwoPhaseState();
-    }
-
-    /** Returns the names of the enabled subscriptions, as of the last {@link #auditServer}. */
-    public List<String> subscriptions() {
-        return audit.subscriptions();
-    }
-
-    /**
-     * Checks a primary for weakened commit settings and foreign WAL receivers. Call it from one thread; it may run
-     * concurrently with any action.
-     *
-     * @throws PostgresException if the server cannot be queried. Findings are reported as drift instead
-     */
-    public void auditDurability(SyncQuorum quorum) throws PostgresException {
-        audit.run(quorum);
     }
 
     /**
@@ -666,7 +517,7 @@ public final class PostgresEngine {
     public boolean isQuorumInEffect(SyncQuorum quorum) throws PostgresException {
         return local.isRunning()
                 && quorumApplier
-                        .effectiveQuorum(observe())
+                        .effectiveQuorum(local.observe())
                         .filter(effective -> effective.quorum().equals(quorum))
                         .isPresent();
     }
@@ -696,28 +547,6 @@ public final class PostgresEngine {
      */
     public boolean hasLedgerRow(FencingToken token) throws PostgresException {
         return local.withConnection(connection -> WriteVerifier.rowExists(connection, token));
-    }
-
-    /**
-     * Runs a consistency check. Changes nothing, and may run concurrently with any action.
-     *
-     * @throws InterruptedException if interrupted while waiting for a standby to replay WAL. Any failure of the check
-     *     is returned instead
-     */
-    public CheckResponse check(CheckRequest request) throws InterruptedException {
-        try {
-            if (request.after().isPresent()) {
-                checks.awaitReplay(request.after().get(), request.timeout());
-                return CheckResponse.of(
-                        ConsistencyCheckExecutor.execute(local.sqlClient(), request.check(), request.timeout()),
-                        Optional.empty());
-            }
-            String result = ConsistencyCheckExecutor.execute(local.sqlClient(), request.check(), request.timeout());
-            // Everything that the query saw precedes this marker in the WAL.
-            return CheckResponse.of(result, Optional.of(writeWalMarker()));
-        } catch (PostgresException e) {
-            return CheckResponse.failed(String.valueOf(e.getMessage()));
-        }
     }
 
     /**
@@ -756,24 +585,6 @@ public final class PostgresEngine {
     }
 
     /**
-     * Returns whether {@code pg_hba.conf} rejects all connections except those of the agents.
-     *
-     * @throws PostgresException if there is a data directory, and the file is missing or unreadable
-     */
-    public boolean areClientsBlocked() throws PostgresException {
-        return hasData() && local.dataDirectory().areClientsBlocked();
-    }
-
-    /**
-     * Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN.
-     *
-     * @throws PostgresException if the server cannot be queried, or is a standby
-     */
-    public Lsn writeWalMarker() throws PostgresException {
-        return local.writeWalMarker();
-    }
-
-    /**
      * Starts a stopped standby: directly, or like {@link #follow} if it may have diverged.
      *
      * @throws PostgresException if the role of the data cannot be determined, or {@link #resumeStandby} or
@@ -782,246 +593,8 @@ public final class PostgresEngine {
      */
     public ActionResult restoreStandby(Optional<Endpoint> upstream, FencingToken token)
             throws PostgresException, InterruptedException {
-        boolean canStartDirectly = !local.unusableDataMarker().isSet() && hasData() && !local.hasPrimaryData();
+        boolean canStartDirectly = !local.unusableDataMarker().isSet() && queries.hasData() && !local.hasPrimaryData();
         return canStartDirectly || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), token);
-    }
-
-    /**
-     * Ensures that the server starts as a standby, regardless of who starts it.
-     *
-     * @throws PostgresException if there is a data directory, and its {@code standby.signal} cannot be written
-     */
-    public void markAsStandby() throws PostgresException {
-        local.markAsStandby();
-    }
-
-    public boolean isRunning() {
-        return local.isRunning();
-    }
-
-    /** Returns whether the postmaster runs and has not yet completed a shutdown, so that it is worth querying. */
-    public boolean isUp() {
-        return !local.isExiting() && local.isRunning();
-    }
-
-    /** Returns whether {@code postmaster.pid} reports the server as ready. It may still be unresponsive. */
-    public boolean isReady() {
-        return local.isReady();
-    }
-
-    /** Returns whether any server process remains, including one that has outlived the postmaster. */
-    public boolean hasProcesses() {
-        return local.hasProcesses();
-    }
-
-    public boolean hasData() {
-        return local.dataDirectory().exists();
-    }
-
-    /** If {@link #hasData} is false, returns why the node may have a database nevertheless. */
-    public Optional<String> doubtAboutAbsence() {
-        return swap.doubtAboutAbsence();
-    }
-
-    /** Returns whether the data directory contains {@code standby.signal}. */
-    public boolean isMarkedAsStandby() {
-        return local.dataDirectory().hasStandbySignal();
-    }
-
-    /**
-     * Returns whether the server is running as a primary, or was one when it last ran.
-     *
-     * @throws PostgresException if the running server cannot be queried, or the control file cannot be read
-     */
-    public boolean hasPrimaryData() throws PostgresException {
-        return hasData() && local.hasPrimaryData();
-    }
-
-    /**
-     * Returns the system identifier, even if the server is stopped. Empty if there is no data directory.
-     *
-     * @throws PostgresException if there is a data directory, and its control file is missing, unreadable or invalid
-     */
-    public Optional<String> systemIdentifier() throws PostgresException {
-        return hasData() ? Optional.of(local.dataDirectory().readControlFile().systemIdentifier()) : Optional.empty();
-    }
-
-    /**
-     * Queries the server's role, WAL positions, standbys and slots, with the call timeout.
-     *
-     * @throws PostgresException if the server cannot be queried in time, or a standby's {@code pg_wal} cannot be listed
-     */
-    public ServerObservation observe() throws PostgresException {
-        return local.observe();
-    }
-
-    /**
-     * Like {@link #observe}, with a timeout of one second.
-     *
-     * @throws PostgresException if the server does not accept new connections, even if existing sessions work, or
-     *     cannot be observed in time
-     */
-    public ServerObservation observeQuickly() throws PostgresException {
-        ping();
-        return local.observe(QUICK_TIMEOUT);
-    }
-
-    /**
-     * Checks that the server accepts new connections, unless it did within the last second.
-     *
-     * @throws PostgresException if it does not
-     */
-    public void ping() throws PostgresException {
-        local.pingCached(QUICK_TIMEOUT);
-    }
-
-    /**
-     * Returns whether the server can no longer serve, write or send WAL, and cannot be started externally as a primary.
-     * Its processes may still be exiting.
-     */
-    public boolean hasStoppedAsStandby() {
-        return (local.isExiting() || !local.hasProcesses())
-                && (isMarkedAsStandby() || !local.dataDirectory().mayExist());
-    }
-
-    /**
-     * Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server.
-     *
-     * @throws PostgresException if the control file or the segment with the checkpoint cannot be read
-     */
-    public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
-        if (isUp() || !hasData()) {
-            return Optional.empty();
-        }
-        ControlFile control = local.dataDirectory().readControlFile();
-        if (control.state() != ControlFile.State.SHUT_DOWN) {
-            return Optional.empty();
-        }
-        return local.walDirectory()
-                .endOfRecord(control.timeline(), control.checkpoint())
-                .map(end -> new WalPosition(Math.toIntExact(control.timeline()), end));
-    }
-
-    /**
-     * Returns where the timeline started: zero for the first timeline, and empty if it is unknown.
-     *
-     * @throws PostgresException if the history file is unreadable or malformed
-     */
-    public Optional<Lsn> forkLsn(long timeline) throws PostgresException {
-        return local.walDirectory().forkLsn(timeline);
-    }
-
-    /**
-     * Returns this node's {@code sync_state} on the upstream, such as {@code sync}, {@code quorum} or {@code async}.
-     * Empty if it is not connected.
-     *
-     * @throws PostgresException if the upstream cannot be queried within the call timeout
-     */
-    public Optional<String> synchronousStateAt(Endpoint upstream) throws PostgresException {
-        return local.clientFor(upstream)
-                .queryValue(
-                        settings.timeouts().call(),
-                        "SELECT sync_state FROM pg_stat_replication WHERE application_name = ?",
-                        settings.node().value());
-    }
-
-    /** Returns a monitor for frequent observations. The caller must close it. */
-    public ServerMonitor newMonitor() {
-        return new ServerMonitor(local, settings.timeouts().call());
-    }
-
-    /**
-     * Returns the replaced data directories and the directories with saved WAL, oldest first.
-     *
-     * @throws PostgresException if the parent of the data directory cannot be listed
-     */
-    public List<Path> retainedDirectories() throws PostgresException {
-        return swap.retainedDirectories();
-    }
-
-    /**
-     * Deletes replaced data directories that exceed the retention time or the number of copies, oldest first. Deletes
-     * nothing until the current data has proven usable, and no directory until {@link #archiveLeftoverWal} has
-     * archived its WAL. Blocks until the files are deleted.
-     *
-     * @throws PostgresException if the directories cannot be listed, the running server cannot be queried, or a
-     *     directory cannot be deleted. The next call completes a partial deletion
-     */
-    public void deleteReplaced(Duration retention, int copies) throws PostgresException {
-        swap.finishDeleting();
-        // List them first, so that a directory that is replaced after this point is never included.
-        List<Path> expired = swap.expiredDirectories(retention, copies, clock.instant()).stream()
-                .filter(walArchiver::isComplete)
-                .toList();
-        if (expired.isEmpty() || !local.isRunning()) {
-            return;
-        }
-        ServerObservation observed = local.observe();
-        for (Path path : expired) {
-            // Archived WAL may be what keeps a standby on a full disk from streaming.
-            if (observed.isStreaming() || !observed.inRecovery() || DataDirectorySwap.holdsOnlyUnarchivedWal(path)) {
-                log.info("Deleting the replaced data directory {}", path);
-                swap.delete(path);
-            }
-        }
-    }
-
-    /**
-     * Archives WAL that a former primary had completed but not archived, whether that was this node or its predecessor.
-     * Call it from one thread; it blocks for as long as the archive does.
-     *
-     * @throws PostgresException if the server or the files that the pass needs are inaccessible; see
-     *     {@link LeftoverWalArchiver#archiveLeftovers}. Files that the archive rejects are reported by
-     *     {@link #archivingError} instead
-     * @throws InterruptedException if interrupted while a file is copied, archived or fetched; the next call repeats
-     *     that file
-     */
-    public void archiveLeftoverWal() throws PostgresException, InterruptedException {
-        walArchiver.archiveLeftovers();
-    }
-
-    /** Returns which leftover WAL cannot be archived and why, or empty if there is no error. */
-    public Optional<String> archivingError() {
-        return walArchiver.lastError();
-    }
-
-    /**
-     * Rotates the server log, so that it does not grow without limit.
-     *
-     * @throws PostgresException if the log cannot be truncated, or its end cannot be saved
-     */
-    public void rotateLog() throws PostgresException {
-        new ServerLog(settings.logFile()).rotate();
-    }
-
-    private void runInitdb(Path directory, Optional<InitdbOptions> options)
-            throws PostgresException, InterruptedException {
-        Path passwordFile = directory.resolveSibling(directory.getFileName() + ".password");
-        List<String> arguments = new ArrayList<>(List.of("-D", directory.toString()));
-        arguments.addAll(List.of("-U", settings.credentials().username(), "-A", "scram-sha-256"));
-        arguments.addAll(List.of("--pwfile", passwordFile.toString(), "-E", "UTF8", "--data-checksums"));
-        arguments.addAll(options.map(PostgresEngine::localeArguments).orElse(List.of("--locale=C")));
-        binaries.createDirectory(directory);
-        try {
-            DurableFile.writeOwnedBy(
-                    directory, passwordFile, settings.credentials().password());
-            try {
-                binaries.run("initdb", arguments, Map.of(), settings.timeouts().start());
-            } finally {
-                Files.deleteIfExists(passwordFile);
-            }
-        } catch (IOException e) {
-            throw new PostgresException("Cannot create the new data directory: " + e.getMessage(), e);
-        }
-    }
-
-    /** Other providers leave messages and formats to the C library, where only the locale C is sure to exist. */
-    private static List<String> localeArguments(InitdbOptions options) {
-        return switch (options.localeProvider()) {
-            case LIBC -> List.of("--locale=" + options.locale());
-            case ICU -> List.of("--locale=C", "--locale-provider=icu", "--icu-locale=" + options.locale());
-            case BUILTIN -> List.of("--locale=C", "--locale-provider=builtin", "--builtin-locale=" + options.locale());
-        };
     }
 
     private static Optional<Path> findInstalledBinDir() {

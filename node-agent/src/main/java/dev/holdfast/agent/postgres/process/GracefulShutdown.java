@@ -104,7 +104,7 @@ public final class GracefulShutdown {
             if (local.dataDirectory().mayExist()) {
                 // The server is not reloaded before it stops. If it is reloaded externally, no standby can acknowledge
                 // its commits.
-                local.configure(local.standbySettings(Optional.empty()), false);
+                local.configuration().configure(local.configuration().standbySettings(Optional.empty()), false);
             }
         } finally {
             local.stop(mode); // A full or read-only disk must not keep a primary running.

@@ -46,6 +46,7 @@ public final class LocalServer {
 
     private final EngineSettings settings;
     private final EngineSettings.Credentials credentials;
+private final ServerConfiguration configuration;
     private final PostgresBinaries binaries;
     private final Poller poller;
     private final DriftLog drift;
@@ -60,13 +61,8 @@ public final class LocalServer {
     private final AsyncStandbySlots asyncStandbySlots;
     private final ActivityTracker activity = new ActivityTracker();
     private volatile String endKnownForStart = "";
-    private volatile Optional<WrittenSettings> lastWritten = Optional.empty();
-    private volatile Optional<String> slotWalLimit = Optional.empty();
     private volatile Optional<Lsn> stalledAt = Optional.empty();
     private volatile StartupTask startGate = () -> {};
-
-    /** The settings that were last written to disk. */
-    private record WrittenSettings(ManagedSettings settings, boolean clientsBlocked) {}
 
     /** Calls {@code onExit} on an arbitrary thread when the server exits. */
     public LocalServer(
@@ -86,6 +82,7 @@ public final class LocalServer {
         this.asyncStandbySlots = new AsyncStandbySlots(settings.data(), poller::now);
         this.client = PostgresClient.forLoopback(address, credentials).withConnectionPool();
         this.postmasterProbe = new PostmasterProbe(address, poller::now);
+this.configuration = new ServerConfiguration(this, postmaster);
     }
 
     public EngineSettings settings() {
@@ -96,7 +93,9 @@ public final class LocalServer {
         return settings.timeouts();
     }
 
-    public Poller poller() {
+    public ServerConfiguration configuration() { return configuration; }
+
+public Poller poller() {
         return poller;
     }
 
@@ -249,7 +248,7 @@ public final class LocalServer {
      * that times out or finds the server full proves neither, so the next start checks them again.
      */
     private void verifyNewParameters() throws PostgresException, InterruptedException {
-        if (parameters.load().matchesLastKnownGood() || lastWritten.isEmpty()) {
+        if (parameters.load().matchesLastKnownGood() || !configuration.hasWritten()) {
             return;
         }
         Optional<SQLException> refusal = newSessionError();
@@ -294,31 +293,21 @@ public final class LocalServer {
     private void startWithLastKnownGood(PostgresException failure, StartupTask whileStarting)
             throws PostgresException, InterruptedException {
         DeclaredParameters.StoredParameters before = parameters.load();
-        if (before.matchesLastKnownGood() || postmaster.isRunning() || lastWritten.isEmpty()) {
+        if (before.matchesLastKnownGood() || postmaster.isRunning() || !configuration.hasWritten()) {
             throw failure;
         }
         parameters.revertToLastKnownGood(String.valueOf(failure.getMessage()));
-        rewriteParameters();
+        configuration.rewriteParameters();
         try {
             launch();
             awaitObservation(whileStarting);
         } catch (PostgresException e) {
             // The parameters were not the cause.
             parameters.save(before);
-            rewriteParameters();
+            configuration.rewriteParameters();
             failure.addSuppressed(e);
             throw failure;
         }
-    }
-
-    private void rewriteParameters() throws PostgresException {
-        WrittenSettings written = lastWritten.orElseThrow();
-        configure(written.settings().withParameters(effectiveParameters()), written.clientsBlocked());
-    }
-
-    /** Returns the value of {@code synchronous_standby_names} that this agent process wrote last, if any. */
-    public Optional<String> lastWrittenStandbyNames() {
-        return lastWritten.flatMap(written -> written.settings().standbyNames());
     }
 
     public DeclaredParameters parameters() {
@@ -504,193 +493,6 @@ public final class LocalServer {
                 })
                 .orElseThrow(() -> new PostgresException(
                         "Timed out waiting for PostgreSQL to accept queries", failures.getLast()));
-    }
-
-    /**
-     * Writes the settings. If the server is running, waits until they are in effect for new sessions.
-     *
-     * @throws PostgresException if the settings cannot be written, the server cannot be queried or accepts no new
-     *     connections, or an override or a configuration error keeps them from taking effect. Written files are not
-     *     reverted
-     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
-     */
-    public void apply(ManagedSettings desired, boolean clientsBlocked) throws PostgresException, InterruptedException {
-        if (!postmaster.isRunning()) {
-            configure(desired, clientsBlocked);
-            return;
-        }
-        boolean inEffect;
-        try (Connection connection = client.borrowConnection(timeouts().call())) {
-            Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
-            configure(desired, clientsBlocked);
-            PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
-            inEffect = poller.pollUntil(timeouts().call(), () -> isInEffectAfterReload(before, desired, connection));
-        } catch (SQLException e) {
-            throw new PostgresException("Cannot reload the PostgreSQL configuration: " + e.getMessage(), e);
-        }
-        // The postmaster has loaded the settings before it signals a session, and loads pg_hba.conf before it accepts
-        // the next connection.
-        ping(timeouts().call());
-        if (!inEffect) {
-            throw new PostgresException("primary_conninfo or synchronous_standby_names is overridden after "
-                    + ManagedSettings.FILE + " is included, or the configuration has an error; see pg_file_settings");
-        }
-    }
-
-    /**
-     * Writes the settings and signals the server to load them, which needs no session. Does not wait for the reload.
-     *
-     * @return false if the server is not running, or cannot handle the signal yet
-     * @throws PostgresException if the settings cannot be written, or the signal cannot be sent
-     */
-    public boolean applyBySignal(ManagedSettings desired, boolean clientsBlocked) throws PostgresException {
-        configure(desired, clientsBlocked);
-        return postmaster.reload();
-    }
-
-    /**
-     * Makes the server load its certificate and {@code pg_hba.conf} again. If an earlier agent process wrote the
-     * settings, they are first written again with the same role, because the agent's credentials may have changed.
-     *
-     * @param upstream the assigned upstream, which is used only if the standby is already connected to one
-     * @return false if the server is not running, or cannot handle the signal yet
-     * @throws PostgresException if the signal cannot be sent, or as {@link #apply} does
-     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
-     */
-    public boolean reloadAccess(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
-        if (lastWritten.isPresent()) {
-            return postmaster.reload();
-        }
-        ServerObservation observed = observe();
-        String names = observed.synchronousStandbyNames();
-        apply(
-                observed.inRecovery()
-                        ? standbySettings(upstream.filter(
-                                        _ -> !observed.primaryConninfo().isEmpty()))
-                                .withStandbyNames(names)
-                        : primarySettings(Optional.of(names)),
-                data.areClientsBlocked());
-        return true;
-    }
-
-    private static boolean isInEffectAfterReload(
-            Optional<String> before, ManagedSettings desired, Connection connection) throws PostgresException {
-        try {
-            return hasReloadedSince(before, connection) && isInEffect(desired, PostgresClient.observe(connection));
-        } catch (SQLException e) {
-            throw new PostgresException("Cannot query PostgreSQL after the reload: " + e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Returns whether the server has reloaded since {@link PostgresClient#CONF_LOAD_TIME} returned that value.
-     *
-     * @throws PostgresException if the query on the connection fails
-     */
-    public static boolean hasReloadedSince(Optional<String> before, Connection connection) throws PostgresException {
-        try {
-            return !PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME)
-                    .equals(before);
-        } catch (SQLException e) {
-            throw new PostgresException("Cannot query PostgreSQL after the reload: " + e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Returns whether the settings are both on disk and in effect.
-     *
-     * @throws PostgresException if the file with the managed settings exists but cannot be read
-     */
-    public boolean isApplied(ManagedSettings desired, ServerObservation observed) throws PostgresException {
-        return isInEffect(desired, observed) && data.hasSettings(desired);
-    }
-
-    private static boolean isInEffect(ManagedSettings desired, ServerObservation observed) {
-        return observed.primaryConninfo().equals(desired.primaryConninfo())
-                && desired.standbyNames()
-                        .filter(names -> !names.equals(observed.synchronousStandbyNames()))
-                        .isEmpty();
-    }
-
-    /**
-     * Writes the settings, and removes what overrides them. Does not reload the server.
-     *
-     * @throws PostgresException if a configuration file cannot be read or written; other files may already be new
-     */
-    public void configure(ManagedSettings desired, boolean clientsBlocked) throws PostgresException {
-        configure(data, desired, clientsBlocked);
-    }
-
-    /**
-     * Like {@link #configure(ManagedSettings, boolean)}, for any directory, such as a staging copy.
-     *
-     * @throws PostgresException if a configuration file cannot be read or written; other files may already be new
-     */
-    public void configure(DataDirectory directory, ManagedSettings desired, boolean clientsBlocked)
-            throws PostgresException {
-        lastWritten = Optional.of(new WrittenSettings(desired, clientsBlocked));
-        directory.configure(desired, credentials, settings.network(), clientsBlocked);
-        removeOverrides(directory);
-    }
-
-    /**
-     * Removes what overrides the agent's settings on disk, and records it as drift. Does not reload the server.
-     *
-     * @throws PostgresException if the configuration cannot be read, or {@code postgresql.auto.conf} cannot be replaced
-     */
-    public void removeOverrides(DataDirectory directory) throws PostgresException {
-        SettingOverrides overrides = new SettingOverrides(directory);
-        List<String> names = overrides.find();
-        if (!names.isEmpty()) {
-            drift.record(
-                    SettingOverrides.FILE + " overrode " + String.join(", ", names)
-                            + ", which Holdfast manages. The agent removes such entries",
-                    names.contains(SettingOverrides.SYNCHRONOUS_STANDBY_NAMES) && !directory.hasStandbySignal());
-            overrides.remove(names);
-        }
-    }
-
-    /**
-     * Returns the managed settings of a primary.
-     *
-     * @param synchronous the value of {@code synchronous_standby_names}; empty keeps the user's value
-     * @throws PostgresException if the declared parameters, the size of the disk or the replication slots cannot be
-     *     read
-     */
-    public ManagedSettings primarySettings(Optional<String> synchronous) throws PostgresException {
-        Map<String, String> effective = effectiveParameters();
-        if (synchronous.equals(Optional.of("")) && ManagedSettings.synchronizesSlots(effective)) {
-            effective.putIfAbsent(ManagedSettings.STANDBY_SLOTS, asyncStandbySlots.setting());
-        }
-        return new ManagedSettings(settings.network().listenAddresses(), effective, Optional.empty(), synchronous);
-    }
-
-    private Map<String, String> effectiveParameters() throws PostgresException {
-        if (slotWalLimit.isEmpty()) {
-            slotWalLimit = Optional.of(SlotWalLimit.computeLimit(settings.data()));
-        }
-        Map<String, String> effective = new HashMap<>(parameters.effectiveParameters());
-        effective.putIfAbsent(SlotWalLimit.SETTING, slotWalLimit.get());
-        effective.putAll(credentials.tlsParameters());
-        return effective;
-    }
-
-    /**
-     * Returns the managed settings of a standby, with a quorum that nothing satisfies if it becomes a primary.
-     *
-     * @throws PostgresException if the declared parameters or the size of the disk cannot be read
-     */
-    public ManagedSettings standbySettings(Optional<Endpoint> upstream) throws PostgresException {
-        return new ManagedSettings(
-                settings.network().listenAddresses(),
-                effectiveParameters(),
-                upstream.map(from -> new ManagedSettings.UpstreamConnection(
-                        from,
-                        settings.node(),
-                        credentials.usernameFor(InternalRole.REPLICATION),
-                        credentials.peerPassword(),
-                        credentials.tls())),
-                Optional.of(ManagedSettings.UNSATISFIABLE_QUORUM));
     }
 
     /**

@@ -52,7 +52,7 @@ public final class ServerMonitor implements AutoCloseable {
             }
             open = local.sqlClient().connect(timeout);
             connection = open;
-            ServerObservation observed = PostgresClient.observe(open);
+            ServerObservation observed = ObservationQuery.observe(open);
             if (PostgresClient.isReplicationSession(open)) {
                 close(); // Standbys need the WAL sender.
             }
@@ -71,7 +71,7 @@ public final class ServerMonitor implements AutoCloseable {
         if (unchanged.isPresent()) {
             return unchanged.get().observation();
         }
-        ServerObservation observed = local.withWalEnd(PostgresClient.observe(open));
+        ServerObservation observed = local.withWalEnd(ObservationQuery.observe(open));
         // The timeline and the end of WAL of any other standby can change without a trace in the fingerprint.
         previous = !observed.inRecovery() || observed.isStreaming() ? Optional.of(new Previous(fingerprint, now, observed)) : Optional.empty();
         return observed;

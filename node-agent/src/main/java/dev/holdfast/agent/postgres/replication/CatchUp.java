@@ -195,18 +195,18 @@ final class CatchUp {
         log.info("Restoring WAL from the archive, because {} has removed segment {}", upstream, removed.name());
         isRestoring = true;
         String command = fetcher.restoreCommand(removed.history(), flushed(own), own.segmentSize());
-        local.apply(settings().withRestoreCommand(command), false);
+        local.configuration().apply(settings().withRestoreCommand(command), false);
         progressedAt = local.poller().now();
     }
 
     private void stopRestoring() throws PostgresException, InterruptedException {
         if (isRestoring) {
-            local.apply(settings(), false);
+            local.configuration().apply(settings(), false);
         }
     }
 
     private ManagedSettings settings() throws PostgresException {
-        return local.standbySettings(Optional.of(upstream));
+        return local.configuration().standbySettings(Optional.of(upstream));
     }
 
     private String findCause(ServerObservation own) throws PostgresException {

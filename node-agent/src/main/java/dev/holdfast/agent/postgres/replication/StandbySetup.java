@@ -124,7 +124,7 @@ public final class StandbySetup {
         local.createSlot(source, SlotName.of(local.settings().node()));
         if (primary.inRecovery()) {
             requireSameWal(own.orElseThrow(), upstream, source);
-            local.apply(local.standbySettings(Optional.of(upstream)), false);
+            local.configuration().apply(local.configuration().standbySettings(Optional.of(upstream)), false);
             new CatchUp(local, fetcher, upstream, source).await();
             return ActionResult.of("streaming from " + upstream + ", a standby that has all WAL of this node");
         }
@@ -135,7 +135,7 @@ public final class StandbySetup {
         WalComparison.Result result =
                 local.isRunning() ? compareStandby(source, primary) : compareFormerPrimary(source, primary);
         if (result == WalComparison.Result.PREFIX && !local.isRunning()) {
-            local.configure(local.standbySettings(Optional.of(upstream)), false);
+            local.configuration().configure(local.configuration().standbySettings(Optional.of(upstream)), false);
             local.start();
             result = compareStandby(source, primary);
         }
@@ -146,7 +146,7 @@ public final class StandbySetup {
                     upstream, source, token, "its WAL differs from the upstream's before their timelines fork");
         }
         if (result == WalComparison.Result.PREFIX) {
-            local.apply(local.standbySettings(Optional.of(upstream)), false);
+            local.configuration().apply(local.configuration().standbySettings(Optional.of(upstream)), false);
             boolean restored = new CatchUp(local, fetcher, upstream, source).await();
             return ActionResult.of(
                     "streaming from " + upstream + (restored ? " after restoring WAL from the archive" : ""));
@@ -209,7 +209,7 @@ public final class StandbySetup {
         }
         boolean released;
         try {
-            local.apply(local.standbySettings(Optional.empty()), false);
+            local.configuration().apply(local.configuration().standbySettings(Optional.empty()), false);
             released = stopReceiver();
         } catch (PostgresException e) {
             log.info(
@@ -226,7 +226,7 @@ public final class StandbySetup {
     private void resumeStreaming(Endpoint upstream, PostgresException cause) throws InterruptedException {
         try {
             if (local.isRunning() && !local.dataDirectory().isMarkedAhead()) {
-                local.apply(local.standbySettings(Optional.of(upstream)), false);
+                local.configuration().apply(local.configuration().standbySettings(Optional.of(upstream)), false);
             }
         } catch (PostgresException e) {
             cause.addSuppressed(e);
@@ -246,7 +246,7 @@ public final class StandbySetup {
     public void detach(SyncQuorum quorum) throws PostgresException, InterruptedException {
         local.finishStopping();
         local.requireStandby();
-        local.apply(local.standbySettings(Optional.empty()).withQuorum(quorum), false);
+        local.configuration().apply(local.configuration().standbySettings(Optional.empty()).withQuorum(quorum), false);
         if (!local.isRunning()) {
             local.start();
         }
@@ -272,8 +272,8 @@ public final class StandbySetup {
                 && observed.receiver().isEmpty()
                 && observed.endKnown()
                 && local.dataDirectory().hasStandbySignal()
-                && local.isApplied(
-                        local.standbySettings(Optional.empty()).withStandbyNames(observed.synchronousStandbyNames()),
+                && local.configuration().isApplied(
+                        local.configuration().standbySettings(Optional.empty()).withStandbyNames(observed.synchronousStandbyNames()),
                         observed);
     }
 
@@ -287,7 +287,7 @@ public final class StandbySetup {
             throws PostgresException, InterruptedException {
         return observed.isStreamingFrom(upstream)
                 && local.dataDirectory().hasStandbySignal()
-                && local.isApplied(local.standbySettings(Optional.of(upstream)), observed)
+                && local.configuration().isApplied(local.configuration().standbySettings(Optional.of(upstream)), observed)
                 && new CatchUp(local, fetcher, upstream, local.clientFor(upstream)).isReceiving();
     }
 
@@ -362,7 +362,7 @@ public final class StandbySetup {
         data.createStandbySignal();
         data.copyUserConfigurationFrom(saved);
         data.markCloned(local.settings().node(), clonedBy);
-        local.configure(local.standbySettings(Optional.of(upstream)), false);
+        local.configuration().configure(local.configuration().standbySettings(Optional.of(upstream)), false);
         String method = "rewound in place to " + upstream;
         divergedWal.recordRetained(Optional.of(saved), method);
         local.unusableDataMarker().clear();
@@ -387,7 +387,7 @@ public final class StandbySetup {
         }
         staging.createStandbySignal();
         staging.markCloned(settings.node(), clonedBy);
-        local.configure(staging, local.standbySettings(Optional.of(upstream)), false);
+        local.configuration().configure(staging, local.configuration().standbySettings(Optional.of(upstream)), false);
         local.stop();
         starter.forgetComparison();
         copier.preserveWalLink(local.unusableDataMarker());
@@ -447,7 +447,7 @@ public final class StandbySetup {
             throws PostgresException, InterruptedException {
         StandbyStarter.Comparison found = starter.compare(source, primary);
         if (found.ahead().isPresent()) {
-            local.apply(local.standbySettings(Optional.empty()), false);
+            local.configuration().apply(local.configuration().standbySettings(Optional.empty()), false);
             ensureNoReceiver();
             throw new PostgresException(found.ahead().get());
         }

@@ -48,12 +48,12 @@ public final class StandbyStarter {
         Optional<Endpoint> verified = upstream.filter(this::canConnectTo);
         LocalServer.StartupTask retry = verified.equals(upstream) ? () -> {} : new Retry(upstream.orElseThrow());
         if (!local.isRunning()) {
-            local.configure(local.standbySettings(verified), false);
+            local.configuration().configure(local.configuration().standbySettings(verified), false);
             local.start(retry);
         } else if (local.isReady()) {
-            local.apply(local.standbySettings(verified), false);
+            local.configuration().apply(local.configuration().standbySettings(verified), false);
         } else {
-            boolean signaled = local.applyBySignal(local.standbySettings(verified), false);
+            boolean signaled = local.configuration().applyBySignal(local.configuration().standbySettings(verified), false);
             local.start(signaled || upstream.isEmpty() ? retry : new Retry(upstream.get()));
         }
     }
@@ -65,7 +65,7 @@ public final class StandbyStarter {
      *     fails, the result is false instead
      */
     public boolean connect(Endpoint upstream) throws PostgresException {
-        return canConnectTo(upstream) && local.applyBySignal(local.standbySettings(Optional.of(upstream)), false);
+        return canConnectTo(upstream) && local.configuration().applyBySignal(local.configuration().standbySettings(Optional.of(upstream)), false);
     }
 
     /** Tries to connect at intervals until it succeeds. */

@@ -9,7 +9,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ReplicaReports;
-import dev.holdfast.platform.store.postgres.PostgresStoreAutoConfiguration;
+import dev.holdfast.platform.postgres.PostgresStoreAutoConfiguration;
 import dev.holdfast.platform.tls.InternalTls;
 import java.time.Clock;
 import java.time.Duration;

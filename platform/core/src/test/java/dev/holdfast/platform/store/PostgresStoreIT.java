@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store;
 
-import dev.holdfast.platform.store.postgres.PostgresForTests;
-import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
+import dev.holdfast.platform.postgres.PostgresForTests;
+import dev.holdfast.platform.postgres.PostgresStoreFixture;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

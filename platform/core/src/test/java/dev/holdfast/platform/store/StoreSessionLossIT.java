@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.platform.store.postgres.PostgresForTests;
-import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
+import dev.holdfast.platform.postgres.PostgresForTests;
+import dev.holdfast.platform.postgres.PostgresStoreFixture;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -150,12 +150,12 @@ public final class FakeBackupAgent implements BackupAgentApi {
     /** Lets the service call these fakes. */
 @Configuration(proxyBeanMethods = false)
 @Profile(FailoverApiTestBase.PROFILE)
-public static class Wiring {
+static class Wiring {
 
 @Bean
 @Primary
-public JobClient fakeJobClient() {
-public return new JobClient(address -> of(FailoverApiTestBase.CLUSTERS.agent(new NodeId(address.endpoint().host()))));
+JobClient fakeJobClient() {
+return new JobClient(address -> of(FailoverApiTestBase.CLUSTERS.agent(new NodeId(address.endpoint().host()))));
 }
 }
 
@@ -164,28 +164,28 @@ private static final Map<FakeAgent, FakeBackupAgent> INSTANCES = new HashMap<>()
 private final FakeAgent agent;
     private final Map<UUID, JobStatus> statuses = new HashMap<>();
     private final Map<UUID, JobRequest> requests = new LinkedHashMap<>();
-    final Repository repository;
+    public final Repository repository;
     
 
     /** The staged jobs whose data is served. */
-    final Set<UUID> previews = ConcurrentHashMap.newKeySet();
+    public final Set<UUID> previews = ConcurrentHashMap.newKeySet();
 
     volatile Optional<BackupLocation> archive = Optional.empty();
 
     private FakeBackupAgent(FakeAgent agent, Repository repository) {
-public this.agent = agent; this.repository = repository; }
+this.agent = agent; this.repository = repository; }
 
 /** Returns the backup API of an agent. All agents of a cluster share a repository. */
 public static synchronized FakeBackupAgent of(FakeAgent agent) {
-public if (!INSTANCES.containsKey(agent)) {
-public Repository repository = new Repository(agent.clock);
-public agent.peers().forEach(peer -> INSTANCES.put(peer, new FakeBackupAgent(peer, repository)));
+if (!INSTANCES.containsKey(agent)) {
+Repository repository = new Repository(agent.clock);
+agent.peers().forEach(peer -> INSTANCES.put(peer, new FakeBackupAgent(peer, repository)));
 }
-public return Objects.requireNonNull(INSTANCES.get(agent));
+return Objects.requireNonNull(INSTANCES.get(agent));
 }
 
     /** Returns the request of each distinct job of this type, oldest first. */
-    synchronized List<JobRequest> jobs(Class<? extends JobAction> type) {
+    public synchronized List<JobRequest> jobs(Class<? extends JobAction> type) {
         return requests.values().stream()
                 .filter(request -> type.isInstance(request.action()))
                 .toList();

@@ -36,7 +36,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationStep;
-import dev.holdfast.platform.store.postgres.PostgresForTests;
+import dev.holdfast.platform.postgres.PostgresForTests;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.recovery.Backup;
-import dev.holdfast.model.backup.BackupBuilder;
+import dev.holdfast.model.recovery.BackupBuilder;
 import dev.holdfast.model.recovery.BackupDefect;
 import dev.holdfast.model.recovery.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;

@@ -1,0 +1,126 @@
+package dev.holdfast.platform.postgres;
+
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationSubject;
+import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+
+/**
+ * Loads the classes that changes need, before the service is ready. That takes seconds on a busy host, which the first
+ * change would otherwise spend with the revision lock held, and past its timeouts.
+ *
+ * <p>It runs a sample change without the lock, and rolls it back. All keys are random, so it waits for no other
+ * transaction, and none waits for it.
+ */
+final class StoreWarmUp implements ApplicationRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(StoreWarmUp.class);
+
+    private static final String NAME = "warm-up";
+
+    private final StoreTransactions transactions;
+    private final StoreRepositories tables;
+    private final StoreEncryption encryption;
+    private final RandomGenerator random;
+
+    StoreWarmUp(
+            StoreTransactions transactions,
+            StoreRepositories tables,
+            StoreEncryption encryption,
+            RandomGenerator random) {
+        this.transactions = transactions;
+        this.tables = tables;
+        this.encryption = encryption;
+        this.random = random;
+    }
+
+    /** A service must start without the store, and with one that is read-only. */
+    @Override
+    public void run(ApplicationArguments arguments) {
+        try {
+            warmUp();
+        } catch (RuntimeException e) {
+            log.warn("Skipped the warm-up of the store, so the first change will be slower: {}", e.getMessage());
+        }
+    }
+
+    /** @throws StoreUnavailableException if the store is unavailable */
+    void warmUp() {
+        transactions.runAndRollBack(() -> {
+            RevisionCounter counter = RevisionCounter.read(tables.jdbc());
+            Revision unused = new Revision(random.nextLong(Long.MAX_VALUE / 4, Long.MAX_VALUE / 2));
+            RevisionCounter sample =
+                    new RevisionCounter(unused, counter.now(), counter.encryptionKeys(), counter.encryptionEpoch());
+            // The clock stands still, because the limit on the duration of a change protects only the lock.
+            writeAndRead(new PostgresChange(tables, Duration.ZERO, sample, encryption.cipherFor(counter), () -> 0));
+        });
+    }
+
+    private static void writeAndRead(StateChange change) {
+        String id = NAME + "-" + change.revision().value();
+        change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, NAME, NAME));
+        ZoneId zone = new ZoneId(NAME);
+        Region region = change.put(new Region(new RegionId(id), NAME, List.of(zone), Map.of(), Revision.NONE));
+        Cluster cluster = change.put(new Cluster(new ClusterId(id), HttpClusterSpec.DEFAULT, Revision.NONE));
+        Node node = new Node(
+                new NodeId(id),
+                cluster.id(),
+                region.id(),
+                zone,
+                new Endpoint(id, 1),
+                1,
+                FailoverTraits.DEFAULT,
+                Map.of(),
+                AdminState.ENABLED,
+                Optional.empty(),
+                Revision.NONE);
+        change.putNodes(List.of(node));
+        NodeHealth health = change.put(new NodeHealth(
+                node.id(), HealthStatus.UNKNOWN, Optional.empty(), 0, change.now(), NAME, Revision.NONE, false));
+        change.put(health);
+        change.put(new Operation(
+                OperationId.derivedFrom(id),
+                NAME,
+                OperationSubject.of(cluster.id(), Optional.empty()),
+                List.of(id),
+                Optional.empty(),
+                OperationState.RUNNING,
+                Map.of(),
+                List.of(),
+                NAME,
+                change.now(),
+                Optional.empty(),
+                Optional.empty(),
+                Revision.NONE));
+        change.clusterSnapshot(cluster);
+        change.opinionsOn(node.id());
+    }
+}
