@@ -94,9 +94,11 @@
     <!-- Spring Boot 4.1 orders generated bean definitions by identity hash codes. Constant ones make the jar reproducible. -->
     <spring-boot.aot.jvmArguments>-XX:TieredStopAtLevel=1 -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</spring-boot.aot.jvmArguments>
 
-    <!-- Test selection; the profiles named-it and system change it. See CONTRIBUTING.md. -->
+    <!-- Test selection; the profiles integration, named-it and system change it. See CONTRIBUTING.md. -->
     <tests.unit.phase>test</tests.unit.phase>
-    <tests.it.tags>!system</tests.it.tags>
+    <tests.it.tags>essential &amp; !system</tests.it.tags>
+    <!-- No essential test needs a browser, whose driver is a download of 200 MB. -->
+    <tests.playwright.exclusion>driver-bundle</tests.playwright.exclusion>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
@@ -252,6 +254,12 @@
         <artifactId>playwright</artifactId>
         <version>${playwright.version}</version>
         <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>com.microsoft.playwright</groupId>
+            <artifactId>${tests.playwright.exclusion}</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Only its copy of axe.min.js is used. -->
       <dependency>
@@ -626,6 +634,14 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Pintegration runs all integration tests instead of the essential ones. -->
+    <profile>
+      <id>integration</id>
+      <properties>
+        <tests.it.tags>!system</tests.it.tags>
+        <tests.playwright.exclusion>none</tests.playwright.exclusion>
+      </properties>
+    </profile>
     <!-- -Dit.test=NAME runs only the named integration or system tests. -->
     <profile>
       <id>named-it</id>
@@ -637,14 +653,16 @@
       <properties>
         <tests.unit.phase>none</tests.unit.phase>
         <tests.it.tags/>
+        <tests.playwright.exclusion>none</tests.playwright.exclusion>
       </properties>
     </profile>
-    <!-- -Psystem runs the tests that a plain verify leaves out, and only those. -->
+    <!-- -Psystem runs the system tests, and only those. -->
     <profile>
       <id>system</id>
       <properties>
         <tests.unit.phase>none</tests.unit.phase>
         <tests.it.tags>system | sampled</tests.it.tags>
+        <tests.playwright.exclusion>none</tests.playwright.exclusion>
       </properties>
       <build>
         <plugins>

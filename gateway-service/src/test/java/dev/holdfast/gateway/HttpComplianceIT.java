@@ -1,5 +1,7 @@
 package dev.holdfast.gateway;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the gateway's compliance with RFC 9110 and RFC 9112, using a client and a node that control every byte. */
+@Tag("essential")
 class HttpComplianceIT {
 
     private static final String NEXT = "GET /next HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";

@@ -1,5 +1,7 @@
 package dev.holdfast.gateway;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +32,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 /** Tests the TCP listeners in a complete gateway that replicates a store. */
+@Tag("essential")
 class TcpListenersIT {
 
     @TempDir

@@ -1,5 +1,7 @@
 package dev.holdfast.agent;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a fence stops a primary whose files cannot be written, and is confirmed only when it is durable. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("essential")
 class FenceOnPostgresIT {
 
     private static final CommandAction FENCE = new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE);
@@ -77,7 +80,7 @@ class FenceOnPostgresIT {
         try {
             assertThat(fence().outcome()).isEqualTo(CommandOutcome.FAILED);
 
-            assertThat(agent.bean(PostgresEngine.class).hasProcesses()).isFalse();
+            assertThat(agent.bean(PostgresEngine.class).localServer().hasProcesses()).isFalse();
             assertThat(agent.data().resolve("standby.signal")).exists();
         } finally {
             Files.writeString(file, parameters);
@@ -89,7 +92,7 @@ class FenceOnPostgresIT {
     }
 
     private void assertStopsWithoutConfirmingFence() {
-        await(() -> !agent.bean(PostgresEngine.class).hasProcesses()
+        await(() -> !agent.bean(PostgresEngine.class).localServer().hasProcesses()
                 && agent.bean(CommandExecutor.class).isIdle());
         await(() -> agent.report().state() == PostgresState.STOPPED);
     }

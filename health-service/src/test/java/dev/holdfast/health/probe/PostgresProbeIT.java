@@ -1,5 +1,7 @@
 package dev.holdfast.health.probe;
 
+import org.junit.jupiter.api.Tag;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -44,6 +46,7 @@ import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
 
 /** Checks a real PostgreSQL server, and servers that are not PostgreSQL. */
+@Tag("essential")
 class PostgresProbeIT {
 
     private static final LoopResources LOOPS = LoopResources.create("test-probes", 1, true);

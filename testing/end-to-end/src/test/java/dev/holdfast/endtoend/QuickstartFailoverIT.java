@@ -1,5 +1,7 @@
 package dev.holdfast.endtoend;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The two failures that the default quickstart demonstrates, with real processes under load. */
 @ExtendWith(DefaultQuickstart.class)
+@Tag("essential")
 class QuickstartFailoverIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -1,5 +1,7 @@
 package dev.holdfast.platform.postgres;
 
+import org.junit.jupiter.api.Tag;
+
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.node;
@@ -47,6 +49,7 @@ import org.slf4j.MDC;
 
 /** Tests PostgreSQL-specific behavior: migration, row locking and stored values. */
 @Timeout(120)
+@Tag("essential")
 class PostgresStoreSpecificsIT {
 
     @Test

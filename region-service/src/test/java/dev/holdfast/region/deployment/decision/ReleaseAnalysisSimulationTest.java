@@ -7,7 +7,7 @@ import dev.holdfast.region.model.deployment.Deployment;
 import dev.holdfast.region.model.deployment.DeploymentState;
 import dev.holdfast.region.model.deployment.RolloutPlan;
 import dev.holdfast.region.model.deployment.Strategy;
-import dev.holdfast.region.deployment.model.StrategyBuilder;
+import dev.holdfast.region.model.deployment.StrategyBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

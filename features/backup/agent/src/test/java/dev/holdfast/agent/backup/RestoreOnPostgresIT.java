@@ -38,6 +38,7 @@ class RestoreOnPostgresIT {
     Path directory;
 
     @Test
+    @Tag("essential")
     void restoresBaseBackupToTimeAcrossFailover() throws Exception {
         restoreAcrossFailover(TestPostgresBinaries.binDir(), "", inDirectory());
     }
