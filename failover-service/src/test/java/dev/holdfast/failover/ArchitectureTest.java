@@ -1,5 +1,9 @@
 package dev.holdfast.failover;
 
+import com.tngtech.archunit.core.domain.properties.HasName;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -25,6 +29,21 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
+    @ArchTest
+    static final ArchRule backupsImportNoOtherFeature = ArchitectureRules.BACKUPS_IMPORT_NO_OTHER_FEATURE;
+
+    /** features/README.md describes these classes. */
+    @ArchTest
+    static final ArchRule featuresUseOnlyNamedPartsOfTheCore = noClasses()
+            .that(ArchitectureRules.inFeature(""))
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("dev.holdfast.failover..")
+                    .and(DescribedPredicate.not(ArchitectureRules.inFeature("")))
+                    .and(JavaClass.Predicates.resideOutsideOfPackages("..agent", "..client", "..pooler", "..promotion.model"))
+                    .and(DescribedPredicate.not(HasName.Predicates.nameMatching(
+                            ".*\\.(FailoverCommands|PrimaryRequests|DataReplacement|OperationCommands|OperationSettings|ClockHistory)(\\$.*)?"))))
+            .allowEmptyShould(true);
 
     @ArchTest
     static final ArchRule operationDecisionsHaveNoSideEffects = classes()

@@ -20,6 +20,9 @@ class ArchitectureTest {
     static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
 
     @ArchTest
+    static final ArchRule backupsImportNoOtherFeature = ArchitectureRules.BACKUPS_IMPORT_NO_OTHER_FEATURE;
+
+    @ArchTest
     static final ArchRule decidersHaveNoSideEffects = classes()
             .that(simpleName("CommandDecider")
                     .or(simpleName("AgentRecord"))

@@ -1,5 +1,11 @@
 package dev.holdfast.failover.primary;
 
+import org.junit.jupiter.api.condition.EnabledIf;
+
+import dev.holdfast.testing.SourceTree;
+
+import java.nio.file.Files;
+
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import dev.holdfast.api.openapi.OpenApiDocument;
@@ -15,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Keeps {@code docs/reference/failover-api.md} in sync with the service's endpoints. The gateway's API proxy is tested against
  * that list, because it must route all of them to this service.
  */
+@EnabledIf(value = "hasFeatures", disabledReason = "The documents include the operations of the features")
 class FailoverApiDocumentTest extends FailoverApiTestBase {
 
     private static final GeneratedDocument DOCUMENT =
@@ -54,6 +61,10 @@ class FailoverApiDocumentTest extends FailoverApiTestBase {
                 | Request | Description |
                 |---|---|
                 """.formatted(DOCUMENT.regenerateCommand()) + String.join("", lines.values()));
+    }
+
+    static boolean hasFeatures() {
+        return Files.isDirectory(SourceTree.FEATURES);
     }
 
     private static String line(String method, String path, JsonNode operation) {

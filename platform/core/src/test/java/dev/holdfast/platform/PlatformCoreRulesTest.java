@@ -13,6 +13,7 @@ class PlatformCoreRulesTest {
 
     @ArchTest
     static final ArchRule coreImportsNoFeature = ArchitectureRules.CORE_IMPORTS_NO_FEATURE;
+
     @ArchTest
     static final ArchRule clocksAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 

@@ -121,6 +121,13 @@ public final class ArchitectureRules {
             .should()
             .dependOnClassesThat(inFeature(""));
 
+    /** The other features use backups, so backups must not use them. */
+    public static final ArchRule BACKUPS_IMPORT_NO_OTHER_FEATURE = noClasses()
+            .that(inFeature("backup"))
+            .should()
+            .dependOnClassesThat(inFeature("").and(DescribedPredicate.not(inFeature("backup"))))
+            .allowEmptyShould(true);
+
     private ArchitectureRules() {}
 
     /** Matches the production classes of one feature, or of all if the name is empty. */

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.restore;
 
+import dev.holdfast.failover.primary.api.DataReplacement;
+
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
@@ -49,12 +51,12 @@ import java.util.stream.Collectors;
 import org.springframework.web.client.RestClientException;
 
 /**
- * Replaces a cluster's data with a recovered database. It sends the commands, and asks the {@link FailoverDecider} for
+ * Replaces a cluster's data with a recovered database. It sends the commands, and asks {@link DataReplacement} for
  * each change of the primary record. Each method blocks, is idempotent, and returns empty to be called again.
  */
 final class RestoreCutover {
 
-    private static final String ACTOR = PrimaryJournal.SERVICE_ACTOR;
+    private static final String ACTOR = DataReplacement.ACTOR;
 
     /** After this time, the restored primary is adopted without a verdict, because observers may be down. */
     private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(30);
@@ -102,7 +104,7 @@ final class RestoreCutover {
     Optional<StepResult> suspend() {
         Map<NodeId, AgentReport> reports = reports();
         return changeRecord(RestoreOperations.SUSPEND, (change, stored) -> {
-            if (CutoverPlanner.installToken(stored.record(), restoreId()).isPresent()) {
+            if (DataReplacement.installToken(stored.record(), restoreId()).isPresent()) {
                 return PolledStep.succeeded("Automatic failover is suspended.");
             }
             var begin = new OperatorRequest.BeginCutover(
@@ -124,7 +126,7 @@ final class RestoreCutover {
     /** Stops every server. The primary comes first, so that it stops cleanly with its standbys. */
     Optional<StepResult> fence() {
         Optional<FencingToken> token =
-                cluster.primary().flatMap(stored -> CutoverPlanner.fenceToken(stored.record(), restoreId()));
+                cluster.primary().flatMap(stored -> DataReplacement.fenceToken(stored.record(), restoreId()));
         if (token.isEmpty()) {
             return PolledStep.failed("The cluster was declared again during the restore.");
         }
@@ -151,7 +153,7 @@ final class RestoreCutover {
                     .orElseGet(() -> PolledStep.failed("The cluster was declared again during the restore."));
         }
         FencingToken token =
-                BootstrapDecision.highestToken(decisionReports(reports()).values());
+                DataReplacement.bootstrapToken(survey.toDecisionReports(reports()));
         // Read after the reports: with the token of a bootstrapped cluster, the command would reset the node's role.
         Optional<ClusterPrimary> bootstrapped =
                 store.read(view -> view.primary(cluster.cluster().id()));
@@ -172,7 +174,7 @@ final class RestoreCutover {
         // restart a server that waits for standbys.
         SyncQuorum quorum = parameters.inPlace()
                 ? store.read(
-                        view -> PrimaryDecisionInput.of(view, cluster, Map.of()).initialQuorum(node.id()))
+                        view -> DataReplacement.initialQuorum(view, cluster, node.id()))
                 : SyncQuorum.NONE;
         CommandResponse response = send(node, token, new CommandAction.Restore(job, serverParameters, quorum));
         return switch (response.outcome()) {
@@ -225,10 +227,7 @@ final class RestoreCutover {
         Duration freshness =
                 cluster.cluster().spec().failoverPolicy().orElseThrow().timing().freshness();
         var responses = survey.queryStatus(NodeAddresses.of(cluster.nodes()), freshness.dividedBy(2));
-        FailoverSnapshot snapshot =
-                store.read(view -> PrimaryDecisionInput.of(view, cluster, survey.toDecisionReports(responses))
-                        .toSnapshot(cluster.primary().orElseThrow()));
-        if (!new FailoverDecider().isFullyRecovered(snapshot)) {
+        if (!store.read(view -> DataReplacement.isFullyRecovered(view, cluster, survey.toDecisionReports(responses)))) {
             return Optional.empty();
         }
         return PolledStep.succeeded("The cluster accepts writes."
@@ -268,15 +267,7 @@ final class RestoreCutover {
     /** Stores the decision on the request, or returns why the request is rejected. */
     private Optional<Rejection> submit(
             StateChange change, ClusterPrimary stored, Map<NodeId, AgentReport> reports, OperatorRequest request) {
-        ClusterSnapshot current = change.clusterSnapshot(stored.cluster()).orElseThrow();
-        FailoverDecision decision = new FailoverDecider()
-                .decide(PrimaryDecisionInput.of(change, current, decisionReports(reports))
-                        .withRequest(request)
-                        .toSnapshot(stored));
-        if (decision.rejection().isEmpty()) {
-            PrimaryJournal.store(change, stored, decision, ACTOR);
-        }
-        return decision.rejection();
+        return DataReplacement.submit(change, stored, survey.toDecisionReports(reports), request);
     }
 
     private String restoreId() {
@@ -288,7 +279,7 @@ final class RestoreCutover {
     }
 
     private Optional<FencingToken> cutoverToken() {
-        return cluster.primary().flatMap(stored -> CutoverPlanner.installToken(stored.record(), restoreId()));
+        return cluster.primary().flatMap(stored -> DataReplacement.installToken(stored.record(), restoreId()));
     }
 
     private CommandResponse send(Node node, FencingToken token, CommandAction action) {
@@ -317,10 +308,5 @@ final class RestoreCutover {
             throw new RestClientException(
                     node.id() + " must respond or be removed from the cluster (" + CallFailures.describe(e) + ")");
         }
-    }
-
-    private Map<NodeId, dev.holdfast.failover.promotion.model.NodeObservation> decisionReports(
-            Map<NodeId, AgentReport> reports) {
-        return survey.toDecisionReports(reports);
     }
 }

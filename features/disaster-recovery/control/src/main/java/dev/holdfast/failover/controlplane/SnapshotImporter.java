@@ -1,5 +1,7 @@
 package dev.holdfast.failover.controlplane;
 
+import dev.holdfast.failover.primary.api.DataReplacement;
+
 import dev.holdfast.failover.primary.PrimaryJournal;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.model.id.ClusterId;
@@ -235,8 +237,7 @@ final class SnapshotImporter {
     }
 
     private void blockPrimary(ClusterId cluster, NodeId lastKnownPrimary) {
-        PrimaryRecord record = new FailoverDecider().decideImport(cluster, lastKnownPrimary, change.now());
-        PrimaryJournal.storeFirst(change, cluster, record, pauseOf(cluster), operator);
+        DataReplacement.blockImported(change, cluster, lastKnownPrimary, pauseOf(cluster), operator);
         blocked.add(cluster);
         Optional.ofNullable(snapshot.redirects().get(cluster)).ifPresent(redirect -> {
             change.put(change.primary(cluster).orElseThrow().withRedirect(Optional.of(redirect)));
