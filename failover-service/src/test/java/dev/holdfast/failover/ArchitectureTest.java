@@ -1,14 +1,12 @@
 package dev.holdfast.failover;
 
-import com.tngtech.archunit.core.domain.properties.HasName;
-
-import com.tngtech.archunit.core.domain.JavaClass;
-
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -38,11 +36,15 @@ class ArchitectureTest {
     static final ArchRule featuresUseOnlyNamedPartsOfTheCore = noClasses()
             .that(ArchitectureRules.inFeature(""))
             .should()
-            .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("dev.holdfast.failover..")
-                    .and(DescribedPredicate.not(ArchitectureRules.inFeature("")))
-                    .and(JavaClass.Predicates.resideOutsideOfPackages("..agent", "..client", "..pooler", "..promotion.model"))
-                    .and(DescribedPredicate.not(HasName.Predicates.nameMatching(
-                            ".*\\.(FailoverCommands|PrimaryRequests|DataReplacement|OperationCommands|OperationSettings|ClockHistory)(\\$.*)?"))))
+            .dependOnClassesThat(
+                    JavaClass.Predicates.resideInAPackage("dev.holdfast.failover..")
+                            .and(DescribedPredicate.not(ArchitectureRules.inFeature("")))
+                            .and(JavaClass.Predicates.resideOutsideOfPackages(
+                                    "..agent", "..client", "..pooler", "..promotion.model"))
+                            .and(
+                                    DescribedPredicate.not(
+                                            HasName.Predicates.nameMatching(
+                                                    ".*\\.(FailoverCommands|PrimaryRequests|DataReplacement|OperationCommands|OperationSettings|ClockHistory)(\\$.*)?"))))
             .allowEmptyShould(true);
 
     @ArchTest

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.gateway.http.accesslog.NonBlockingConsole;
 import dev.holdfast.gateway.control.ControlPlane;
+import dev.holdfast.gateway.http.accesslog.NonBlockingConsole;
 import dev.holdfast.gateway.settings.SpringCloudGatewayProperties;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.forwarding.RequestHeadersFilter;
-import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.http.rules.RequestRulesStage;
 import dev.holdfast.gateway.http.rules.ResponseRulesStage;
 import dev.holdfast.gateway.http.rules.RouteCompiler;
 import dev.holdfast.gateway.http.rules.RouteSelector;
 import dev.holdfast.gateway.http.rules.RuleFactories;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.platform.secret.SecretFiles;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

@@ -85,7 +85,12 @@ class ArchitectureTest {
     static final ArchRule dataPlaneDoesNotDependOnControlPlane = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.holdfast.gateway.balancing..", "dev.holdfast.gateway.client..", "dev.holdfast.gateway.forwarding..", "dev.holdfast.gateway.http..", "dev.holdfast.gateway.routing..", "dev.holdfast.gateway.tcp..")
+                    "dev.holdfast.gateway.balancing..",
+                    "dev.holdfast.gateway.client..",
+                    "dev.holdfast.gateway.forwarding..",
+                    "dev.holdfast.gateway.http..",
+                    "dev.holdfast.gateway.routing..",
+                    "dev.holdfast.gateway.tcp..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.holdfast.gateway.control..");

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -59,12 +58,11 @@ class ArchitectureTest {
     static final ArchRule agentDoesNotDependOnStore = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.holdfast.platform.store..", "dev.holdfast.platform.postgres..", "jakarta.persistence..");
+            .resideInAnyPackage(
+                    "dev.holdfast.platform.store..", "dev.holdfast.platform.postgres..", "jakarta.persistence..");
 
     @ArchTest
     static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("agent");
-
-    
 
     @ArchTest
     static final ArchRule clocksRandomnessAndIdsAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;

@@ -1,7 +1,5 @@
 package dev.holdfast.agent;
 
-import org.junit.jupiter.api.Tag;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +79,8 @@ class FenceOnPostgresIT {
         try {
             assertThat(fence().outcome()).isEqualTo(CommandOutcome.FAILED);
 
-            assertThat(agent.bean(PostgresEngine.class).localServer().hasProcesses()).isFalse();
+            assertThat(agent.bean(PostgresEngine.class).localServer().hasProcesses())
+                    .isFalse();
             assertThat(agent.data().resolve("standby.signal")).exists();
         } finally {
             Files.writeString(file, parameters);

@@ -1,38 +1,27 @@
 package dev.holdfast.agent;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
-import dev.holdfast.model.backup.BackupLocation;
-import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -80,10 +80,10 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
     /** Returns why the manifest must not be applied: it would overwrite changes that were made after its version. */
     Optional<String> conflict() {
         if (!isStale(manifest, before) || isUnchanged()) {
-return Optional.empty();
-}
-return before
-                .map(live -> ("%s (%s) has changed since version %d and is now at version %s. Get it again and repeat"
+            return Optional.empty();
+        }
+        return before.map(
+                live -> ("%s (%s) has changed since version %d and is now at version %s. Get it again and repeat"
                                 + " your edit, or remove `version` to overwrite the change.")
                         .formatted(
                                 manifest.name(),

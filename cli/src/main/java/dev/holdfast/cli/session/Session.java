@@ -147,9 +147,9 @@ public final class Session {
     /** A login applies only to its own server, and only if no token or quickstart is named. */
     private Optional<ApiClient> connectWithLogin() {
         if (quickstartDirectory != null || namedToken().isPresent()) {
-return Optional.empty();
-}
-return StoredLogin.in(environment)
+            return Optional.empty();
+        }
+        return StoredLogin.in(environment)
                 .flatMap(login -> login.server()
                         .filter(url -> namedServer().map(url::equals).orElse(true))
                         .map(url -> {

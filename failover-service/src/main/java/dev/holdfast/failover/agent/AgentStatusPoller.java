@@ -441,8 +441,10 @@ public final class AgentStatusPoller implements AutoCloseable {
             Duration hold = beginPoll(requestedAt);
             long known = epoch.get();
             // Without a known state, the agent responds immediately.
-            Optional<PostgresState> state = refresh ? Optional.empty() : Optional.ofNullable(latestReports.get(node))
-                    .map(newest -> newest.report().state());
+            Optional<PostgresState> state = refresh
+                    ? Optional.empty()
+                    : Optional.ofNullable(latestReports.get(node))
+                            .map(newest -> newest.report().state());
             try {
                 AgentReport report = requestState(known, state, hold);
                 if (closed.getCount() == 0) {

@@ -66,10 +66,12 @@ final class GatewayReports {
         }
 
         /** Returns the first second for which no counts are missing. A restarted gateway has lost the earlier ones. */
-        long completeFrom() { if (!allResponded) { return Long.MAX_VALUE; }
+        long completeFrom() {
+            if (!allResponded) {
+                return Long.MAX_VALUE;
+            }
             return reports.stream()
                     .mapToLong(report -> report.view().startedAt().getEpochSecond() + 1 - report.skew())
-                    
                     .max()
                     .orElse(Long.MAX_VALUE);
         }

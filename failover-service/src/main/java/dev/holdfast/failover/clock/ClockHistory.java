@@ -40,7 +40,9 @@ public record ClockHistory(ClusterId cluster, List<ClockSkewPeriod> periods, Rev
     }
 
     /** Returns the periods that affect a restore to the time. */
-public List<ClockSkewPeriod> affecting(Instant time) { return periods.stream().filter(period -> period.affects(time)).toList(); }
+    public List<ClockSkewPeriod> affecting(Instant time) {
+        return periods.stream().filter(period -> period.affects(time)).toList();
+    }
 
     /** Returns the period that has not ended, if any. */
     Optional<ClockSkewPeriod> open() {

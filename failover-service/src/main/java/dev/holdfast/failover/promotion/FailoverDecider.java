@@ -173,7 +173,9 @@ public final class FailoverDecider {
 
     /** Returns why no automatic failover would start if the primary failed now; empty if one would. */
     public Optional<Rejection> automaticFailoverRejection(FailoverSnapshot snapshot) {
-        return new FailoverConditions(snapshot.withFailedPrimary(), rules).rejections().automaticFailoverRejection();
+        return new FailoverConditions(snapshot.withFailedPrimary(), rules)
+                .rejections()
+                .automaticFailoverRejection();
     }
 
     /**
@@ -228,9 +230,9 @@ public final class FailoverDecider {
     private static Optional<FailoverEvent> failureDomainEvent(FailoverConditions before, FailoverConditions after) {
         boolean degraded = after.degradedDomain().isPresent();
         if (degraded == before.degradedDomain().isPresent()) {
-return Optional.empty();
-}
-return after.primaryDomain()
+            return Optional.empty();
+        }
+        return after.primaryDomain()
                 .map(site -> new FailoverEvent(
                         degraded ? EventType.DURABILITY_DEGRADED : EventType.DURABILITY_RESTORED,
                         degraded

@@ -27,7 +27,8 @@ final class OperatorRequestValidator {
     private OperatorRequestValidator() {}
 
     static Optional<Rejection> rejection(FailoverConditions conditions, OperatorRequest request) {
-        Optional<Rejection> stale = conditions.rejections().staleRecordRejection().filter(block -> !appliesTo(block, request));
+        Optional<Rejection> stale =
+                conditions.rejections().staleRecordRejection().filter(block -> !appliesTo(block, request));
         if (stale.isPresent()) {
             return stale;
         }

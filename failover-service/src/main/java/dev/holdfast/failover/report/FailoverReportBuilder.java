@@ -235,7 +235,9 @@ final class FailoverReportBuilder {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                state == State.ABORTED || state == State.CANCELLED ? Optional.of(last.entry().message()) : Optional.empty(),
+                state == State.ABORTED || state == State.CANCELLED
+                        ? Optional.of(last.entry().message())
+                        : Optional.empty(),
                 all.stream().map(event -> event.revision().value()).toList());
     }
 

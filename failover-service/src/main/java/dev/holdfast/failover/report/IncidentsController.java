@@ -99,7 +99,10 @@ class IncidentsController {
         JournalFilter around = JournalFilter.ALL
                 .withCluster(cluster)
                 .withFrom(Optional.of(incident.startedAt().minus(CONTEXT)))
-                .withTo(incident.ongoing() ? Optional.empty() : Optional.of(incident.until().plus(CONTEXT)));
+                .withTo(
+                        incident.ongoing()
+                                ? Optional.empty()
+                                : Optional.of(incident.until().plus(CONTEXT)));
         return IncidentView.of(
                 incident,
                 store.read(view -> view.cluster(incident.cluster()))

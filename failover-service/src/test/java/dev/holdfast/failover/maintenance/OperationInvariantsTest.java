@@ -1,9 +1,5 @@
 package dev.holdfast.failover.maintenance;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.topology.AdminState;
@@ -11,9 +7,10 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Random;
 
 /**
  * Runs rolling restarts while nodes, services, the gateway and reconcilers fail and recover at random.

@@ -1,19 +1,16 @@
 package dev.holdfast.failover.primary;
 
-import org.junit.jupiter.api.condition.EnabledIf;
-
-import dev.holdfast.testing.SourceTree;
-
-import java.nio.file.Files;
-
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import dev.holdfast.api.openapi.OpenApiDocument;
 import dev.holdfast.failover.GeneratedDocument;
+import dev.holdfast.testing.SourceTree;
+import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

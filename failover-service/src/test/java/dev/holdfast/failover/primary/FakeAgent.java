@@ -1,10 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import java.util.Collection;
-
-import java.time.InstantSource;
-
-
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -30,7 +25,9 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

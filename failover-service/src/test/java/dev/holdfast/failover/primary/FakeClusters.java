@@ -1,6 +1,5 @@
 package dev.holdfast.failover.primary;
 
-
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.client.HookClientFactory;
@@ -109,7 +108,7 @@ public final class FakeClusters {
         ClusterId cluster = new ClusterId(name);
         List<NodeId> nodes = nodes(cluster);
         Map<NodeId, FakeAgent> peers = new HashMap<>();
-        
+
         nodes.forEach(node -> peers.put(node, new FakeAgent(cluster, node, peers, this::now)));
         agents.putAll(peers);
         declare(cluster, POSTGRES);
@@ -196,7 +195,8 @@ public final class FakeClusters {
     }
 
     /** Sets the cluster's backups and how it gets its first database. */
-    public void declareBackups(ClusterId cluster, Optional<BackupSettings> backup, PostgresClusterSpec.Bootstrap bootstrap) {
+    public void declareBackups(
+            ClusterId cluster, Optional<BackupSettings> backup, PostgresClusterSpec.Bootstrap bootstrap) {
         declare(cluster, POSTGRES.withBackup(backup).withBootstrap(bootstrap));
     }
 

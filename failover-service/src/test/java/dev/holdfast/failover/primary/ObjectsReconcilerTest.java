@@ -1,7 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.backup.RecoveryApiTestBase;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.Condition;
@@ -9,6 +7,7 @@ import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.agent.ObjectsRequest;
 import dev.holdfast.api.agent.ObjectsResponse;
 import dev.holdfast.api.json.StoredFormat;
+import dev.holdfast.failover.backup.RecoveryApiTestBase;
 import dev.holdfast.failover.objects.ObjectsReconciler;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.forwarding;
 
+import dev.holdfast.gateway.forwarding.overload.AdmissionController;
 import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.gateway.http.RequestRejectedException.Reason;
-import dev.holdfast.gateway.forwarding.overload.AdmissionController;
 import java.util.Optional;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;

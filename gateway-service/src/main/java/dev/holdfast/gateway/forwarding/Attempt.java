@@ -2,18 +2,18 @@ package dev.holdfast.gateway.forwarding;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_CONN_ATTR;
 
-import dev.holdfast.gateway.balancing.activity.NodeStats;
 import dev.holdfast.gateway.balancing.SelectedNode;
+import dev.holdfast.gateway.balancing.activity.NodeStats;
 import dev.holdfast.gateway.http.HopByHopHeaders;
 import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.gateway.http.RpcStatusReader;
-import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.http.transport.InterimResponses;
 import dev.holdfast.gateway.http.transport.NodeConnection;
 import dev.holdfast.gateway.http.transport.RefusedStreamDetector;
 import dev.holdfast.gateway.http.transport.Tunnel;
 import dev.holdfast.gateway.http.workaround.ResponseHandler;
 import dev.holdfast.gateway.http.workaround.ResponseTrailersHandler;
+import dev.holdfast.gateway.routing.Target;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpContent;

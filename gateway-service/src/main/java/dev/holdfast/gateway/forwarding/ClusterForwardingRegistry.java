@@ -2,9 +2,9 @@ package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
-import dev.holdfast.gateway.forwarding.overload.AdmissionController;
 import dev.holdfast.gateway.balancing.retry.HedgeDelayEstimator;
 import dev.holdfast.gateway.balancing.retry.RetryBudget;
+import dev.holdfast.gateway.forwarding.overload.AdmissionController;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.model.id.ClusterId;

@@ -2,9 +2,9 @@ package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
 import dev.holdfast.gateway.balancing.ejection.StallDetector;
-import dev.holdfast.gateway.forwarding.overload.AdmissionController;
 import dev.holdfast.gateway.balancing.retry.HedgeDelayEstimator;
 import dev.holdfast.gateway.balancing.retry.RetryBudget;
+import dev.holdfast.gateway.forwarding.overload.AdmissionController;
 import java.util.Map;
 
 /**

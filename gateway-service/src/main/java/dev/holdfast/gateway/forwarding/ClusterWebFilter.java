@@ -2,14 +2,14 @@ package dev.holdfast.gateway.forwarding;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR;
 
-import dev.holdfast.gateway.http.accesslog.AccessLogEntry;
 import dev.holdfast.gateway.http.SingleWriteResponse;
-import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.http.accesslog.AccessLogEntry;
 import dev.holdfast.gateway.http.rules.RouteSelector;
-import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.http.stage.ForwardingChain;
 import dev.holdfast.gateway.http.stage.ForwardingStage;
 import dev.holdfast.gateway.http.stage.Subrequest;
+import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.settings.DataPlaneLimits;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
 import java.util.function.LongSupplier;

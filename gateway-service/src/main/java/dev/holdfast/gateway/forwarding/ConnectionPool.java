@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.settings.DataPlaneLimits;
-import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.http.transport.AddressWatcher;
 import dev.holdfast.gateway.http.workaround.NodeConnectionCodec;
 import dev.holdfast.gateway.http.workaround.PoolEviction;
+import dev.holdfast.gateway.settings.DataPlaneLimits;
+import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.ChannelOption;
 import io.netty.resolver.AddressResolverGroup;

@@ -2,13 +2,13 @@ package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.gateway.balancing.SelectedNode;
 import dev.holdfast.gateway.balancing.activity.GatewayMeters;
 import dev.holdfast.gateway.balancing.activity.NodeStats;
 import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.balancing.SelectedNode;
+import dev.holdfast.gateway.balancing.retry.AttemptFailure;
 import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.gateway.http.RequestRejectedException.Reason;
-import dev.holdfast.gateway.balancing.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;

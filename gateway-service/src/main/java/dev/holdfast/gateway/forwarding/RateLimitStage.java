@@ -1,13 +1,13 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.balancing.activity.GatewayMeters;
-import dev.holdfast.gateway.http.RequestRejectedException;
-import dev.holdfast.gateway.http.RequestRejectedException.Reason;
 import dev.holdfast.gateway.forwarding.ratelimit.ClientKeys;
 import dev.holdfast.gateway.forwarding.ratelimit.ClientRateLimiter;
-import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.http.RequestRejectedException;
+import dev.holdfast.gateway.http.RequestRejectedException.Reason;
 import dev.holdfast.gateway.http.stage.ForwardingChain;
 import dev.holdfast.gateway.http.stage.ForwardingStage;
+import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.RateLimit;
 import java.time.Duration;

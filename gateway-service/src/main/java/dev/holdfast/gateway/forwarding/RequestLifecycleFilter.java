@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.balancing.activity.GatewayMeters;
-import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.gateway.balancing.retry.AttemptFailure;
+import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.model.id.ClusterId;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;

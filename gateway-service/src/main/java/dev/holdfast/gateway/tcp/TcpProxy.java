@@ -1,12 +1,12 @@
 package dev.holdfast.gateway.tcp;
 
 import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.gateway.http.tls.InternalClients;
 import dev.holdfast.gateway.tcp.TcpListener.ListenerContext;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerPlan;
 import dev.holdfast.gateway.tcp.route.ListenerPlan.UnservedListener;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
-import dev.holdfast.gateway.http.tls.InternalClients;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;

@@ -1,9 +1,5 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.balancing.ejection.EjectedNodes;
@@ -17,6 +13,8 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,5 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -14,6 +10,8 @@ import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,11 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.holdfast.gateway.routing.Target;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,12 +1,10 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

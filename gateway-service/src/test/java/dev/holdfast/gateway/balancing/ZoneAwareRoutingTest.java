@@ -1,15 +1,13 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

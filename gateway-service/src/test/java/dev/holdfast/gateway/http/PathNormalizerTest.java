@@ -1,12 +1,10 @@
 package dev.holdfast.gateway.http;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.http.PathSettings.EncodedSlashes;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

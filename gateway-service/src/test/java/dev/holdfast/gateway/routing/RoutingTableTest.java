@@ -1,11 +1,5 @@
 package dev.holdfast.gateway.routing;
 
-import java.util.function.Supplier;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.FeedCluster;
@@ -40,8 +34,9 @@ import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.feed.RoutingProjection;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -396,7 +392,8 @@ class RoutingTableTest {
         Supplier<String> label = () -> random.oneOf(List.of("a", "b", "c"));
         return random.listOf(0, 12, () -> {
             String name = String.join(".", random.listOf(1, 3, label));
-            return new Route(random.oneOf(List.of(name, "*." + name, "*")), "/" + String.join("/", random.listOf(0, 3, label)));
+            return new Route(
+                    random.oneOf(List.of(name, "*." + name, "*")), "/" + String.join("/", random.listOf(0, 3, label)));
         });
     }
 

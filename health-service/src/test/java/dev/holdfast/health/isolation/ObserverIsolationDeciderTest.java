@@ -1,21 +1,18 @@
 package dev.holdfast.health.isolation;
 
-import org.junit.jupiter.api.Test;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.isolation.IsolationDecision.Connected;
 import dev.holdfast.health.isolation.IsolationDecision.Isolated;
 import dev.holdfast.health.isolation.IsolationDecision.Undecided;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class ObserverIsolationDeciderTest {
 

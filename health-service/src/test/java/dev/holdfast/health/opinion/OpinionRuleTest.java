@@ -1,19 +1,16 @@
 package dev.holdfast.health.opinion;
 
-import org.junit.jupiter.api.Test;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.health.ProbeOutcome;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 class OpinionRuleTest {
 

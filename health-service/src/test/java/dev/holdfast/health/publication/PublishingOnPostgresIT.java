@@ -1,9 +1,9 @@
 package dev.holdfast.health.publication;
 
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.postgres.PostgresForTests;
 import dev.holdfast.platform.postgres.PostgresStoreFixture;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ObserverRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -1,11 +1,5 @@
 package dev.holdfast.health.verdict;
 
-import org.junit.jupiter.api.Test;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.HealthStatus;
@@ -18,6 +12,8 @@ import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 class VerdictDeciderTest {
 
@@ -228,7 +225,12 @@ class VerdictDeciderTest {
         List<Integer> numbers = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6, 7));
         Collections.shuffle(numbers, random);
         return numbers.subList(0, random.between(0, 7)).stream()
-                .map(number -> new Voter(number, random.oneOf(List.of(1, 3, 5)), random.withProbability(0.8), random.withProbability(0.2), random.optional(0.8, () -> random.oneOf(Opinion.class))))
+                .map(number -> new Voter(
+                        number,
+                        random.oneOf(List.of(1, 3, 5)),
+                        random.withProbability(0.8),
+                        random.withProbability(0.2),
+                        random.optional(0.8, () -> random.oneOf(Opinion.class))))
                 .toList();
     }
 
@@ -237,7 +239,17 @@ class VerdictDeciderTest {
         Optional<HealthStatus> decided = status == HealthStatus.UNKNOWN
                 ? random.optional(0.95, () -> random.oneOf(List.of(HealthStatus.HEALTHY, HealthStatus.UNHEALTHY)))
                 : Optional.of(status);
-        return random.optional(0.95, () -> new NodeHealth(NODE, status, decided, random.between(0, 5), NOW.minusSeconds(9), "before", new Revision(3), false));
+        return random.optional(
+                0.95,
+                () -> new NodeHealth(
+                        NODE,
+                        status,
+                        decided,
+                        random.between(0, 5),
+                        NOW.minusSeconds(9),
+                        "before",
+                        new Revision(3),
+                        false));
     }
 
     private static VerdictDecision decide(List<Voter> voters, Optional<NodeHealth> current) {

@@ -1,11 +1,5 @@
 package dev.holdfast.health.watch;
 
-import java.util.function.Supplier;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.dependency.DependencyStatus;
@@ -21,6 +15,8 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -28,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Property tests for one observer's opinion on a node whose cluster has a dependency. */
 class DependentNodeTest {
@@ -119,9 +116,11 @@ class DependentNodeTest {
     }
 
     private static List<Check> checkSequences(Generator random) {
-        List<ProbeOutcome> outcomes = List.of(ProbeOutcome.SUCCESS, ProbeOutcome.UNEXPECTED_RESPONSE, ProbeOutcome.TIMEOUT, ProbeOutcome.REFUSED);
+        List<ProbeOutcome> outcomes = List.of(
+                ProbeOutcome.SUCCESS, ProbeOutcome.UNEXPECTED_RESPONSE, ProbeOutcome.TIMEOUT, ProbeOutcome.REFUSED);
         // Outcomes and dependency outages last for several checks, as they do in production.
-        Supplier<List<Check>> streak = () -> Collections.nCopies(random.between(1, 12), new Check(random.oneOf(outcomes), random.nextBoolean()));
+        Supplier<List<Check>> streak = () ->
+                Collections.nCopies(random.between(1, 12), new Check(random.oneOf(outcomes), random.nextBoolean()));
         return random.listOf(0, 12, streak).stream().flatMap(List::stream).toList();
     }
 

@@ -157,7 +157,8 @@ public final class PostgresCommandHandler implements CommandHandler {
 
     /** Returns whether the data was cloned in this epoch and not before the request, so no new clone is needed. */
     private boolean isCloned(long epoch, Optional<FencingToken> since) throws PostgresException {
-        return engine.localServer().clonedBy()
+        return engine.localServer()
+                .clonedBy()
                 .filter(by -> by.epoch() == epoch)
                 .filter(by -> since.filter(requestedAt -> by.compareTo(requestedAt) < 0)
                         .isEmpty())
@@ -198,7 +199,8 @@ public final class PostgresCommandHandler implements CommandHandler {
     }
 
     private boolean isRunningAs(PostgresRole role) throws PostgresException {
-        return engine.localServer().isRunning() && engine.localServer().observe().role() == role;
+        return engine.localServer().isRunning()
+                && engine.localServer().observe().role() == role;
     }
 
     private static Result primaryResult(ActionResult result) {

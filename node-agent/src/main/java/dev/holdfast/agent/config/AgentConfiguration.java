@@ -1,11 +1,5 @@
 package dev.holdfast.agent.config;
 
-import org.springframework.boot.autoconfigure.SpringBootApplication;
-
-import org.springframework.context.annotation.FilterType;
-
-import org.springframework.context.annotation.ComponentScan.Filter;
-
 import dev.holdfast.agent.clock.StoreClock;
 import dev.holdfast.agent.command.AgentRecordFile;
 import dev.holdfast.agent.command.CommandExecutor;
@@ -53,14 +47,17 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.FilterType;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
@@ -69,10 +66,12 @@ import org.springframework.web.client.RestClient;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = AgentConfiguration.HOST, havingValue = "false", matchIfMissing = true)
 @EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class, ZoneSettings.class})
-@ComponentScan(basePackages = "dev.holdfast.agent",
-excludeFilters = {
-@Filter(type = FilterType.REGEX, pattern = "dev\\.holdfast\\.agent\\.(config|instance)\\..*"),
-@Filter(SpringBootApplication.class)})
+@ComponentScan(
+        basePackages = "dev.holdfast.agent",
+        excludeFilters = {
+            @Filter(type = FilterType.REGEX, pattern = "dev\\.holdfast\\.agent\\.(config|instance)\\..*"),
+            @Filter(SpringBootApplication.class)
+        })
 class AgentConfiguration {
 
     /** The property that selects host mode. */

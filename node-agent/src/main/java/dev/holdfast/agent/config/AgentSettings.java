@@ -239,7 +239,9 @@ public record AgentSettings(
                             InternalRole.STORE, commonNames.store())));
             Optional<Path> trusted =
                     certificates.map(CertificateSettings::authoritiesCopy).or(() -> authorities);
-            ReplicationTls tls = certificates.isPresent() && sslMode.startsWith("verify-") ? certificates.get().clientTls(sslMode) : new ReplicationTls(sslMode, trusted.map(Path::toString));
+            ReplicationTls tls = certificates.isPresent() && sslMode.startsWith("verify-")
+                    ? certificates.get().clientTls(sslMode)
+                    : new ReplicationTls(sslMode, trusted.map(Path::toString));
             return new EngineSettings.Credentials(
                     username,
                     passwordFile.isPresent()

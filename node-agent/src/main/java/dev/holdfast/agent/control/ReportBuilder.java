@@ -167,18 +167,23 @@ final class ReportBuilder {
                 .filter(overridden -> !overridden.isEmpty())
                 .ifPresent(overridden -> found.add(new NodeProblem(
                         NodeProblem.Type.DRIFT, "overrides declared parameters: " + String.join("; ", overridden))));
-        Optional<FencingToken> clonedBy = required("whether its data is a clone", engine.localServer()::clonedBy, found);
+        Optional<FencingToken> clonedBy =
+                required("whether its data is a clone", engine.localServer()::clonedBy, found);
         List<DivergedWal> divergedWal = required(
                         "its record of diverged WAL", () -> Optional.of(engine.divergedWal()), found)
                 .orElse(List.of());
         Details details = new Details(
                 record,
                 readAt,
-                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.queries().forkLsn(at.timeline()))),
+                walStatus
+                        .position()
+                        .flatMap(at -> bestEffort("fork", () -> engine.queries().forkLsn(at.timeline()))),
                 parameters,
                 clonedBy,
                 divergedWal,
-                bestEffort("retained data", () -> Optional.of(engine.maintenance().retainedDirectories()))
+                bestEffort(
+                                "retained data",
+                                () -> Optional.of(engine.maintenance().retainedDirectories()))
                         .map(retained -> retained.stream().map(Path::toString).toList())
                         .orElse(List.of()),
                 bestEffort("restart", engine::lastRestartId),
@@ -257,7 +262,8 @@ final class ReportBuilder {
         storage.problem().ifPresent(problems::add);
         failures.problem(observed.filter(ServerObservation::isStreaming).isPresent())
                 .ifPresent(problems::add);
-        engine.maintenance().archivingError()
+        engine.maintenance()
+                .archivingError()
                 .ifPresent(error ->
                         problems.add(new NodeProblem(NodeProblem.Type.TASK_FAILING, "has unarchived WAL: " + error)));
         engine.audit().recentDrifts().stream()
@@ -296,10 +302,12 @@ final class ReportBuilder {
             return new WalStatus(
                     promotable(record, server),
                     false,
-                    server.endKnown() ? server.flushed()
-                            .map(end -> new WalPosition(Math.toIntExact(server.timeline()), end)) : Optional.empty());
+                    server.endKnown()
+                            ? server.flushed().map(end -> new WalPosition(Math.toIntExact(server.timeline()), end))
+                            : Optional.empty());
         }
-        Optional<WalPosition> end = isDown(state) ? bestEffort("end", engine.queries()::cleanShutdownPosition) : Optional.empty();
+        Optional<WalPosition> end =
+                isDown(state) ? bestEffort("end", engine.queries()::cleanShutdownPosition) : Optional.empty();
         return new WalStatus(Promotable.NO, end.isPresent(), end);
     }
 
@@ -314,12 +322,16 @@ final class ReportBuilder {
     }
 
     private Optional<ServerObservation> observeServer() {
-        return engine.queries().isUp() ? bestEffort("server", () -> Optional.of(engine.queries().observeQuickly())) : Optional.empty();
+        return engine.queries().isUp()
+                ? bestEffort("server", () -> Optional.of(engine.queries().observeQuickly()))
+                : Optional.empty();
     }
 
     /** Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. */
     private Optional<PostgresRole> roleOfStopped(AgentRecord record) throws PostgresException {
-        if (record.mayBePromoted() && !engine.localServer().isRunning() && engine.queries().hasPrimaryData()) {
+        if (record.mayBePromoted()
+                && !engine.localServer().isRunning()
+                && engine.queries().hasPrimaryData()) {
             return Optional.of(PostgresRole.PRIMARY);
         }
         return record.assignment().map(RoleAssignment::role);

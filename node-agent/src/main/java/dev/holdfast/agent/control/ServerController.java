@@ -1,8 +1,7 @@
 package dev.holdfast.agent.control;
 
-import dev.holdfast.agent.postgres.engine.ConsistencyCheckExecutor;
-
 import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.postgres.engine.ConsistencyCheckExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;

@@ -66,7 +66,9 @@ final class InstanceProcesses {
 
     /** Returns the members of the process group, and the descendants that have left it. */
     List<ProcessHandle> withDescendants() {
-        Stream<ProcessHandle> descendants = group.hasLiveLeader() ? ProcessHandle.of(group.leader()).stream().flatMap(ProcessHandle::descendants) : Stream.empty();
+        Stream<ProcessHandle> descendants = group.hasLiveLeader()
+                ? ProcessHandle.of(group.leader()).stream().flatMap(ProcessHandle::descendants)
+                : Stream.empty();
         return Stream.concat(group.members().stream(), descendants).distinct().toList();
     }
 

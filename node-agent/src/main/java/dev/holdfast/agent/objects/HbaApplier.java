@@ -1,13 +1,12 @@
 package dev.holdfast.agent.objects;
 
-import dev.holdfast.agent.postgres.process.ServerConfiguration;
-
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.HbaBlock;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.process.ServerConfiguration;
 import dev.holdfast.api.agent.ObjectsResponse;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -157,7 +156,8 @@ final class HbaApplier {
             Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
             PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
             if (!local.poller()
-                    .pollUntil(local.timeouts().call(), () -> ServerConfiguration.hasReloadedSince(before, connection))) {
+                    .pollUntil(
+                            local.timeouts().call(), () -> ServerConfiguration.hasReloadedSince(before, connection))) {
                 throw new PostgresException("PostgreSQL did not reload its configuration; see the server log");
             }
         } catch (SQLException e) {

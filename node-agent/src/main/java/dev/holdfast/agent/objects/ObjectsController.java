@@ -69,7 +69,9 @@ class ObjectsController {
         Findings findings = new Findings();
         request.initdb().flatMap(engine::initdbError).ifPresent(error -> findings.reject("initdb", error));
         AgentRecord record = executor.record();
-        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.localServer().isReady()) {
+        if (record.assignment().isEmpty()
+                || record.fenced().isPresent()
+                || !engine.localServer().isReady()) {
             findings.defer("its server is not running as a member of the cluster");
             return findings.toResponse();
         }

@@ -40,7 +40,8 @@ final class SyncStateCache {
         try {
             return upstream.isEmpty()
                     ? Optional.empty()
-                    : engine.queries().synchronousStateAt(upstream.get())
+                    : engine.queries()
+                            .synchronousStateAt(upstream.get())
                             .map(state -> state.equals("sync") || state.equals("quorum"));
         } catch (PostgresException e) {
             return Optional.empty();

@@ -61,7 +61,9 @@ public final class AccessReconciler {
             engine.problems().run("read the password", credentials.superuserPassword()::refresh);
         }
         AgentRecord record = executor.record();
-        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.localServer().isReady()) {
+        if (record.assignment().isEmpty()
+                || record.fenced().isPresent()
+                || !engine.localServer().isReady()) {
             engine.problems().clear(ROLES);
             return;
         }
@@ -92,7 +94,8 @@ public final class AccessReconciler {
         }
         executor.runIfIdle("reload the PostgreSQL certificate", current -> {
             // A command may have completed since the record was read.
-            boolean hasAssignedRole = current.equals(record) && current.servesAsPrimary() != engine.queries().isMarkedAsStandby();
+            boolean hasAssignedRole = current.equals(record)
+                    && current.servesAsPrimary() != engine.queries().isMarkedAsStandby();
             if (hasAssignedRole && engine.localServer().configuration().reloadAccess(current.upstreamAddress())) {
                 loaded.set(generation);
             }

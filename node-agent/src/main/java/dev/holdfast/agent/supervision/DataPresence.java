@@ -32,8 +32,10 @@ final class DataPresence {
         }
         Optional<String> doubt = engine.queries().doubtAboutAbsence();
         Optional<String> problem = doubt;
-if (doubt.isEmpty() && hasRole) { problem = Optional.of("has a role, but no data directory. Check that its volume is mounted."
-+ " To start over, move the agent's state directory aside"); }
+        if (doubt.isEmpty() && hasRole) {
+            problem = Optional.of("has a role, but no data directory. Check that its volume is mounted."
+                    + " To start over, move the agent's state directory aside");
+        }
         if (mayReport) {
             engine.problems()
                     .update(

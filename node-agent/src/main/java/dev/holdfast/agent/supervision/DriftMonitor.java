@@ -43,7 +43,9 @@ public final class DriftMonitor {
      */
     public void check() {
         AgentRecord record = executor.record();
-        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.localServer().isReady()) {
+        if (record.assignment().isEmpty()
+                || record.fenced().isPresent()
+                || !engine.localServer().isReady()) {
             engine.audit().resetAudit();
             engine.problems().clear(SOURCE);
             return;
@@ -60,7 +62,10 @@ public final class DriftMonitor {
         audit("the prerequisites of failover", engine.audit()::auditServer, failures);
         audit("the prepared transactions", () -> reloadPreparedTransactions(record), failures);
         if (record.servesAsPrimary()) {
-            audit("durability", () -> engine.audit().auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE)), failures);
+            audit(
+                    "durability",
+                    () -> engine.audit().auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE)),
+                    failures);
         }
         engine.problems().update(SOURCE, failures);
     }
@@ -72,8 +77,10 @@ public final class DriftMonitor {
     }
 
     private void removeOverrides() throws PostgresException {
-        if (engine.audit().hasSettingOverrides() && supervisor.status().observation().isPresent()) {
-            executor.runIfIdle("remove overrides of managed settings", _ -> engine.audit().removeSettingOverrides());
+        if (engine.audit().hasSettingOverrides()
+                && supervisor.status().observation().isPresent()) {
+            executor.runIfIdle(
+                    "remove overrides of managed settings", _ -> engine.audit().removeSettingOverrides());
         }
     }
 

@@ -26,7 +26,10 @@ public final class Housekeeping {
     }
 
     public void deleteReplaced() {
-        engine.problems().run("delete replaced data directories", () -> engine.maintenance().deleteReplaced(retention, maxCopies));
+        engine.problems()
+                .run(
+                        "delete replaced data directories",
+                        () -> engine.maintenance().deleteReplaced(retention, maxCopies));
     }
 
     /** Archives WAL that PostgreSQL no longer archives after a primary was replaced. */

@@ -88,12 +88,15 @@ public final class PostgresSupervisor implements AutoCloseable {
 
     /** Returns whether the server must not serve. A primary that is stepping down serves until its shutdown starts. */
     public boolean isFenced(AgentRecord record) {
-        return record.fenced().isPresent() && !(executor.isSteppingDown() && engine.localServer().isReady());
+        return record.fenced().isPresent()
+                && !(executor.isSteppingDown() && engine.localServer().isReady());
     }
 
     /** Returns whether a fenced server has stopped, and no restart of it or of the agent can make it a primary. */
     public boolean isDurablyFenced(AgentRecord record) {
-        return record.fenced().isPresent() && executor.isFencePersisted() && engine.queries().hasStoppedAsStandby();
+        return record.fenced().isPresent()
+                && executor.isFencePersisted()
+                && engine.queries().hasStoppedAsStandby();
     }
 
     /**
@@ -277,7 +280,10 @@ public final class PostgresSupervisor implements AutoCloseable {
                 record.assignment().map(RoleAssignment::role),
                 fenced ? status.state() != PostgresState.FENCED : running,
                 engine.queries().isMarkedAsStandby(),
-                idle && running && record.upstreamAddress().isPresent() && engine.queries().lacksUpstream(observed),
+                idle
+                        && running
+                        && record.upstreamAddress().isPresent()
+                        && engine.queries().lacksUpstream(observed),
                 backoffElapsed));
         boolean started = switch (step) {
             case NOTHING -> false;
@@ -301,7 +307,9 @@ public final class PostgresSupervisor implements AutoCloseable {
                 });
             case MARK_AS_STANDBY -> {
                 // Only when idle, because a command may be about to start it as a primary.
-                executor.runIfIdle("mark the stopped server as a standby", current -> engine.localServer().markAsStandby());
+                executor.runIfIdle(
+                        "mark the stopped server as a standby",
+                        current -> engine.localServer().markAsStandby());
                 yield false;
             }
         };
@@ -384,7 +392,8 @@ public final class PostgresSupervisor implements AutoCloseable {
             return false;
         }
         if (roleMarker.isEmpty() || !roleMarker.get().unverifiedSince().equals(unverifiedSince)) {
-            roleMarker = Optional.of(new RoleMarker(unverifiedSince, engine.localServer().writeWalMarker()));
+            roleMarker = Optional.of(
+                    new RoleMarker(unverifiedSince, engine.localServer().writeWalMarker()));
             return false;
         }
         return observed.get().isFlushedByQuorum(quorum, roleMarker.get().end());

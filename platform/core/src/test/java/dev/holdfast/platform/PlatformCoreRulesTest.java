@@ -1,7 +1,6 @@
 package dev.holdfast.platform;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -49,6 +48,5 @@ class PlatformCoreRulesTest {
             .notBePublic();
 
     @ArchTest
-    static final ArchRule noCycles =
-            ArchitectureRules.NO_PACKAGE_CYCLES;
+    static final ArchRule noCycles = ArchitectureRules.NO_PACKAGE_CYCLES;
 }

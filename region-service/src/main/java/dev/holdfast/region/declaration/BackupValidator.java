@@ -1,8 +1,8 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.secret.RepositoryCredentials;
 import dev.holdfast.model.backup.BackupEngine;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;

@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupSettings;

@@ -25,7 +25,8 @@ final class DeploymentSignals {
         boolean expired = latest.endedAt()
                 .filter(end -> !now.isBefore(end.plus(FAILURE_RETENTION)))
                 .isPresent();
-        Optional<String> failed = expired ? Optional.empty() : latest.failure().map(reason -> subject + ": " + reason + ".");
+        Optional<String> failed =
+                expired ? Optional.empty() : latest.failure().map(reason -> subject + ": " + reason + ".");
         String activity = latest.state() == DeploymentState.HALTED ? "halted" : "waiting for analysis or instances";
         Optional<String> stalled = latest.stalledSince()
                 .filter(since -> !now.isBefore(since.plus(latest.plan().progressDeadline())))

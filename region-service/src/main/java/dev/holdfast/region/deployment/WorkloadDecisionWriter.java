@@ -131,9 +131,9 @@ final class WorkloadDecisionWriter {
     /** The reason for a failed analysis is already part of the rollback. */
     private static String describeAnalysis(Rollout rollout) {
         if (rollout.hasStartedRollback()) {
-return "";
-}
-return rollout.analysis()
+            return "";
+        }
+        return rollout.analysis()
                 .map(report -> " (analysis %s: %s)".formatted(report.result(), report.message()))
                 .orElse("");
     }

@@ -169,9 +169,9 @@ record WorkloadInventory(
     private static Optional<Integer> autoscalerMinReplicas(
             DeployedApplication deployed, PodSet pods, boolean movesTraffic) {
         if (!deployed.isAutoscaledByKubernetes(pods)) {
-return Optional.empty();
-}
-return Optional.ofNullable(deployed.application().settings().regions().get(pods.region()))
+            return Optional.empty();
+        }
+        return Optional.ofNullable(deployed.application().settings().regions().get(pods.region()))
                 .flatMap(
                         regional -> regional.scaling().map(scaling -> movesTraffic ? regional.nodes() : scaling.min()));
     }

@@ -1,7 +1,5 @@
 package dev.holdfast.region.status;
 
-import dev.holdfast.model.topology.ClusterSpec;
-
 import static dev.holdfast.api.Condition.Status.FALSE;
 import static dev.holdfast.api.Condition.Status.TRUE;
 import static dev.holdfast.api.Condition.Status.UNKNOWN;
@@ -14,6 +12,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.PostgresClusterSpec.PrimaryUpdateStrategy;
@@ -44,12 +43,19 @@ public final class AppliedConditions {
         }
         List<Condition> conditions = new ArrayList<>();
         if (!cluster.nodes().isEmpty()) {
-ClusterSpec declared = cluster.cluster().spec();
-if (declared instanceof PostgresClusterSpec spec) {
-conditions.add(parameters(spec, cluster));
-spec.backup().ifPresent(settings -> conditions.add(backups(settings, view.resource(AppliedBackups.TYPE, cluster.cluster().id()))));
-} else if (declared instanceof RoutedClusterSpec spec && !spec.routes().isEmpty()) { conditions.add(routes(cluster)); }
-}
+            ClusterSpec declared = cluster.cluster().spec();
+            if (declared instanceof PostgresClusterSpec spec) {
+                conditions.add(parameters(spec, cluster));
+                spec.backup()
+                        .ifPresent(settings -> conditions.add(backups(
+                                settings,
+                                view.resource(
+                                        AppliedBackups.TYPE, cluster.cluster().id()))));
+            } else if (declared instanceof RoutedClusterSpec spec
+                    && !spec.routes().isEmpty()) {
+                conditions.add(routes(cluster));
+            }
+        }
         ObjectsState.conditionOf(view, cluster).ifPresent(conditions::add);
         return conditions;
     }

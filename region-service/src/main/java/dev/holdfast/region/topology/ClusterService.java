@@ -1,10 +1,10 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.ClusterView;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;

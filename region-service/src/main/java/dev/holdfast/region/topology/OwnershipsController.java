@@ -44,7 +44,10 @@ class OwnershipsController {
         Predicate<Optional<ClusterId>> allowed = store.read(ClusterAccess.current()::filter);
         return new Page<>(
                 store.read(view -> view.resources(Ownership.TYPE)).stream()
-                        .filter(ownership -> allowed.test(ownership.kind().equals(Ownership.CLUSTER) ? Optional.of(new ClusterId(ownership.id())) : Optional.empty()))
+                        .filter(ownership -> allowed.test(
+                                ownership.kind().equals(Ownership.CLUSTER)
+                                        ? Optional.of(new ClusterId(ownership.id()))
+                                        : Optional.empty()))
                         .filter(ownership -> owner.isEmpty() || owner.get().equals(ownership.owner()))
                         .map(ownership -> new OwnershipView(ownership.kind(), ownership.id(), ownership.owner()))
                         .toList(),

@@ -1,11 +1,5 @@
 package dev.holdfast.region.safety;
 
-import java.util.stream.Collectors;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.StoreFixtures;
@@ -19,15 +13,16 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.safety.SafetyViolation.ClustersLeftWithoutNodes;
 import dev.holdfast.region.safety.SafetyViolation.RuleViolation;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -188,13 +183,16 @@ class SafetyDeciderTest {
     }
 
     private static List<SafetyRule> rules(Generator random) {
-        return random.listOf(0, 2, () -> new SafetyRule(
-                new SafetyRuleId("rule"),
-                controls(random).toList(),
-                random.optional(0.6, () -> random.between(1, 3)),
-                random.optional(0.3, () -> random.oneOf(ControlState.class)),
-                Duration.ofSeconds(random.between(0, 3)),
-                new Revision(1)));
+        return random.listOf(
+                0,
+                2,
+                () -> new SafetyRule(
+                        new SafetyRuleId("rule"),
+                        controls(random).toList(),
+                        random.optional(0.6, () -> random.between(1, 3)),
+                        random.optional(0.3, () -> random.oneOf(ControlState.class)),
+                        Duration.ofSeconds(random.between(0, 3)),
+                        new Revision(1)));
     }
 
     private static Stream<RoutingControlId> controls(Generator random) {
@@ -202,6 +200,10 @@ class SafetyDeciderTest {
     }
 
     private static List<Map<RoutingControlId, ControlState>> changes(Generator random) {
-        return random.listOf(0, 20, () -> controls(random).collect(Collectors.toMap(control -> control, _ -> random.oneOf(ControlState.class))));
+        return random.listOf(
+                0,
+                20,
+                () -> controls(random)
+                        .collect(Collectors.toMap(control -> control, _ -> random.oneOf(ControlState.class))));
     }
 }

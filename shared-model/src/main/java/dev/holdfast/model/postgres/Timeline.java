@@ -1,10 +1,8 @@
 package dev.holdfast.model.postgres;
 
-import java.util.Locale;
-
-
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -93,14 +91,16 @@ public record Timeline(int id, List<Start> lineage, List<Restore> restores) {
     }
 
     /** Returns whether this history includes the other timeline up to the LSN. */
-public boolean includes(int other, Lsn until) {
-return lineage.stream().anyMatch(start -> start.timeline() == other)
-&& lineage.stream().filter(start -> start.timeline() > other).noneMatch(start -> start.at().isBefore(until));
-}
+    public boolean includes(int other, Lsn until) {
+        return lineage.stream().anyMatch(start -> start.timeline() == other)
+                && lineage.stream()
+                        .filter(start -> start.timeline() > other)
+                        .noneMatch(start -> start.at().isBefore(until));
+    }
 
-/** Returns the file name of a segment, such as {@code 000000010000000A000000FE}. */
-public static String segmentName(long timeline, long segment, long segmentSize) {
-long perHighWord = (1L << 32) / segmentSize;
-return String.format(Locale.ROOT, "%08X%08X%08X", timeline, segment / perHighWord, segment % perHighWord);
-}
+    /** Returns the file name of a segment, such as {@code 000000010000000A000000FE}. */
+    public static String segmentName(long timeline, long segment, long segmentSize) {
+        long perHighWord = (1L << 32) / segmentSize;
+        return String.format(Locale.ROOT, "%08X%08X%08X", timeline, segment / perHighWord, segment % perHighWord);
+    }
 }

@@ -1,10 +1,9 @@
 package dev.holdfast.api.json;
 
-import dev.holdfast.testing.SourceTree;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.holdfast.testing.SourceTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
@@ -57,8 +56,11 @@ public final class StoredFormat {
     /** Compares several documents, keyed by where they are stored, with one golden file. */
     public static void verify(String name, Map<String, ? extends Type> documents) {
         Class<?> test = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass).filter(type -> type != StoredFormat.class).findFirst()).orElseThrow();
-Path file = SourceTree.of(test).directory().resolve("test/resources/formats", name + ".txt");
+                .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                        .filter(type -> type != StoredFormat.class)
+                        .findFirst())
+                .orElseThrow();
+        Path file = SourceTree.of(test).directory().resolve("test/resources/formats", name + ".txt");
         String actual = describe(documents);
         try {
             if (Boolean.getBoolean(WRITE_PROPERTY)) {

@@ -1,9 +1,8 @@
 package dev.holdfast.api.openapi;
 
-import dev.holdfast.testing.SourceTree;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +46,12 @@ class ReleasedContractsTest {
     @Test
     void protocolFeedAndStoredFormatsAreCompatible() throws IOException {
         SortedMap<String, String> formats = new TreeMap<>();
-        for (SourceTree tree : SourceTree.all()) { for (Path file : tree.files("test/resources/formats")) {
-String name = file.getFileName().toString().replace(".txt", "");
-read(file).forEach((path, type) -> formats.put(name + " " + path, type)); } }
+        for (SourceTree tree : SourceTree.all()) {
+            for (Path file : tree.files("test/resources/formats")) {
+                String name = file.getFileName().toString().replace(".txt", "");
+                read(file).forEach((path, type) -> formats.put(name + " " + path, type));
+            }
+        }
 
         assertCompatible("formats", formats, _ -> false, List.of());
     }

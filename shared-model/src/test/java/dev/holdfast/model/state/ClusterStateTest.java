@@ -1,11 +1,5 @@
 package dev.holdfast.model.state;
 
-import org.junit.jupiter.api.Test;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
@@ -29,6 +23,8 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.PostgresClusterSpec;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 class ClusterStateTest {

@@ -1,7 +1,5 @@
 package dev.holdfast.testing;
 
-import com.tngtech.archunit.lang.CompositeArchRule;
-
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -19,6 +17,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.lang.reflect.ParameterizedType;
@@ -111,15 +110,13 @@ public final class ArchitectureRules {
                     true);
 
     /** Dependencies form no cycle, neither between packages nor between the top-level packages with their contents. */
-    public static final ArchRule NO_PACKAGE_CYCLES =
-            CompositeArchRule.of(slices().matching("dev.holdfast.(**)").should().beFreeOfCycles())
-                    .and(slices().matching("dev.holdfast.(*).(*)..").should().beFreeOfCycles());
+    public static final ArchRule NO_PACKAGE_CYCLES = CompositeArchRule.of(
+                    slices().matching("dev.holdfast.(**)").should().beFreeOfCycles())
+            .and(slices().matching("dev.holdfast.(*).(*)..").should().beFreeOfCycles());
 
     /** No class in {@code features/} is used by one outside it. */
-    public static final ArchRule CORE_IMPORTS_NO_FEATURE = noClasses()
-            .that(DescribedPredicate.not(inFeature("")))
-            .should()
-            .dependOnClassesThat(inFeature(""));
+    public static final ArchRule CORE_IMPORTS_NO_FEATURE =
+            noClasses().that(DescribedPredicate.not(inFeature(""))).should().dependOnClassesThat(inFeature(""));
 
     /** The other features use backups, so backups must not use them. */
     public static final ArchRule BACKUPS_IMPORT_NO_OTHER_FEATURE = noClasses()
@@ -134,7 +131,8 @@ public final class ArchitectureRules {
     public static DescribedPredicate<JavaClass> inFeature(String name) {
         Set<String> packages = SourceTree.all().stream()
                 .filter(tree -> tree.directory().startsWith(SourceTree.FEATURES.resolve(name)))
-                .flatMap(tree -> tree.files("main/java").stream().map(tree.directory().resolve("main/java")::relativize))
+                .flatMap(tree ->
+                        tree.files("main/java").stream().map(tree.directory().resolve("main/java")::relativize))
                 .map(file -> String.valueOf(file.getParent()).replace('/', '.'))
                 .collect(Collectors.toSet());
         return describe("are in features/" + name, type -> packages.contains(type.getPackageName()));

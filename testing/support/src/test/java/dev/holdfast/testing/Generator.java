@@ -33,7 +33,10 @@ public final class Generator extends Random {
 
     /** Returns a number of any sign and magnitude. */
     public long anyLong() {
-        return oneOf(List.of(oneOf(List.of(Long.MIN_VALUE, -1L, 0L, 1L, Long.MAX_VALUE)), nextLong(), nextLong() >> nextInt(Long.SIZE)));
+        return oneOf(List.of(
+                oneOf(List.of(Long.MIN_VALUE, -1L, 0L, 1L, Long.MAX_VALUE)),
+                nextLong(),
+                nextLong() >> nextInt(Long.SIZE)));
     }
 
     public boolean withProbability(double probability) {

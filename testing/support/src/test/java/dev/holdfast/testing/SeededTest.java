@@ -46,18 +46,22 @@ public @interface SeededTest {
 
         @Override
         public void interceptTestMethod(
-                Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
+                Invocation<@Nullable Void> invocation,
+                ReflectiveInvocationContext<Method> call,
+                ExtensionContext context)
                 throws IllegalAccessException {
             invocation.skip();
             Method method = call.getExecutable();
             method.setAccessible(true);
             Optional<Long> only = context.getConfigurationParameter(PROPERTY, Long::valueOf);
-            long last = only.orElse((long) method.getAnnotation(SeededTest.class).seeds());
+            long last =
+                    only.orElse((long) method.getAnnotation(SeededTest.class).seeds());
             for (long seed = only.orElse(1L); seed <= last; seed++) {
                 try {
                     method.invoke(context.getRequiredTestInstance(), new Generator(seed));
                 } catch (InvocationTargetException e) {
-                    throw new AssertionError("Failed with -D" + PROPERTY + "=" + seed + ": " + e.getCause(), e.getCause());
+                    throw new AssertionError(
+                            "Failed with -D" + PROPERTY + "=" + seed + ": " + e.getCause(), e.getCause());
                 }
             }
         }

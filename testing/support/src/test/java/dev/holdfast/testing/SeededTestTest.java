@@ -35,7 +35,8 @@ class SeededTestTest {
                                 .build(),
                         listener);
         assertThat(listener.getSummary().getFailures()).hasSize(1);
-        return String.valueOf(listener.getSummary().getFailures().getFirst().getException().getMessage());
+        return String.valueOf(
+                listener.getSummary().getFailures().getFirst().getException().getMessage());
     }
 
     @EnabledIf("isRequested")

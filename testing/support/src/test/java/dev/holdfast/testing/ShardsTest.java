@@ -48,9 +48,12 @@ class ShardsTest {
 
     @BeforeAll
     static void readSources() throws IOException {
-        for (SourceTree tree : SourceTree.all()) { for (Path file : tree.files("test/java")) {
-String name = file.getFileName().toString().replace(".java", "");
-SOURCES.add(new TestSource(tree.module(), name, Files.readString(file))); } }
+        for (SourceTree tree : SourceTree.all()) {
+            for (Path file : tree.files("test/java")) {
+                String name = file.getFileName().toString().replace(".java", "");
+                SOURCES.add(new TestSource(tree.module(), name, Files.readString(file)));
+            }
+        }
     }
 
     @Test

@@ -45,7 +45,9 @@ public record SourceTree(String module, Path directory) {
     /** Returns the file that declares a class, if this tree has it. */
     public Stream<Path> sourcesOf(Class<?> type) {
         String name = type.getNestHost().getName().replace('.', '/') + ".java";
-        return Stream.of("main/java", "test/java").map(sources -> directory.resolve(sources, name)).filter(Files::exists);
+        return Stream.of("main/java", "test/java")
+                .map(sources -> directory.resolve(sources, name))
+                .filter(Files::exists);
     }
 
     /** Returns the files below a subdirectory such as {@code main/java}, sorted, or none if it does not exist. */
@@ -59,8 +61,6 @@ public record SourceTree(String module, Path directory) {
             throw new UncheckedIOException(e);
         }
     }
-
-    
 
     private static List<SourceTree> findAll() {
         List<SourceTree> trees = new ArrayList<>();

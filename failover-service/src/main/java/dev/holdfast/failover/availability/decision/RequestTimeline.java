@@ -163,8 +163,7 @@ public final class RequestTimeline extends ClusterTimeline {
             update(extended);
         } else if (downSeconds >= MIN_DOWN_SECONDS
                 || (counts.bad() >= MIN_DOWN_SECONDS && extended.duration().toSeconds() >= MIN_DOWN_SECONDS)) {
-            Optional<Incident> continued =
-                    extended.startedAt().isBefore(unstableUntil) ? latest() : Optional.empty();
+            Optional<Incident> continued = extended.startedAt().isBefore(unstableUntil) ? latest() : Optional.empty();
             update(continued
                     .map(incident -> incident.with()
                             .until(extended.until())

@@ -70,10 +70,12 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
                 .map(report -> ofReport(conditions, cluster, report))
                 .orElseGet(() -> withoutReport(conditions, cluster, latest));
         Instant oldest = snapshot.now().minus(Incident.MAX_GAP);
-        Optional<Instant> lastReplicatedAt = sample.state != State.UNWRITABLE ? Optional.empty() : snapshot.reports().values().stream()
-                .flatMap(report -> report.conditions().writeEvidence().lastWalReceivedAt().stream()
-                        .map(uptime -> toInstant(uptime, report, snapshot)))
-                .max(Comparator.naturalOrder());
+        Optional<Instant> lastReplicatedAt = sample.state != State.UNWRITABLE
+                ? Optional.empty()
+                : snapshot.reports().values().stream()
+                        .flatMap(report -> report.conditions().writeEvidence().lastWalReceivedAt().stream()
+                                .map(uptime -> toInstant(uptime, report, snapshot)))
+                        .max(Comparator.naturalOrder());
         Optional<Period> stall = latest.flatMap(report -> lastStall(report, snapshot));
         return sample.with(new Past(
                 lastReplicatedAt.filter(oldest::isBefore),
@@ -236,8 +238,9 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
     /** Describes the operator's request that interrupts the primary; empty if there is none. */
     private static Optional<String> describeRequest(PrimaryRecord record) {
         NodeId primary = record.primaryState().primary();
-        Optional<ActiveFailover> interrupting = record.phase() == FailoverPhase.RECOVERING ? Optional.empty() : record.activeFailover();
-return interrupting
+        Optional<ActiveFailover> interrupting =
+                record.phase() == FailoverPhase.RECOVERING ? Optional.empty() : record.activeFailover();
+        return interrupting
                 .flatMap(Writability::describeRequest)
                 .or(() -> record.maintenanceTasks()
                         .pendingRestart(primary)

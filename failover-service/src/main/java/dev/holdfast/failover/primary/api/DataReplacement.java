@@ -38,7 +38,9 @@ public final class DataReplacement {
             StateChange change, ClusterPrimary stored, Map<NodeId, NodeObservation> reports, OperatorRequest request) {
         ClusterSnapshot current = change.clusterSnapshot(stored.cluster()).orElseThrow();
         FailoverDecision decision = new FailoverDecider()
-                .decide(PrimaryDecisionInput.of(change, current, reports).withRequest(request).toSnapshot(stored));
+                .decide(PrimaryDecisionInput.of(change, current, reports)
+                        .withRequest(request)
+                        .toSnapshot(stored));
         if (decision.rejection().isEmpty()) {
             PrimaryJournal.store(change, stored, decision, ACTOR);
         }
@@ -66,14 +68,20 @@ public final class DataReplacement {
     }
 
     /** Returns whether the primary runs, and every standby that responds follows it. The cluster must have a record. */
-    public static boolean isFullyRecovered(StateView view, ClusterSnapshot cluster, Map<NodeId, NodeObservation> reports) {
+    public static boolean isFullyRecovered(
+            StateView view, ClusterSnapshot cluster, Map<NodeId, NodeObservation> reports) {
         return new FailoverDecider()
-                .isFullyRecovered(PrimaryDecisionInput.of(view, cluster, reports).toSnapshot(cluster.primary().orElseThrow()));
+                .isFullyRecovered(PrimaryDecisionInput.of(view, cluster, reports)
+                        .toSnapshot(cluster.primary().orElseThrow()));
     }
 
     /** Stores the first record of an imported cluster, which is blocked until an operator adopts its primary. */
     public static void blockImported(
-            StateChange change, ClusterId cluster, NodeId lastKnownPrimary, Optional<ClusterPrimary.Pause> pause, String actor) {
+            StateChange change,
+            ClusterId cluster,
+            NodeId lastKnownPrimary,
+            Optional<ClusterPrimary.Pause> pause,
+            String actor) {
         PrimaryRecord record = new FailoverDecider().decideImport(cluster, lastKnownPrimary, change.now());
         PrimaryJournal.storeFirst(change, cluster, record, pause, actor);
     }

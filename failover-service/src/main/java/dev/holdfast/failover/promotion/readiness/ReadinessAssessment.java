@@ -89,8 +89,10 @@ public record ReadinessAssessment(FailoverConditions conditions) {
     }
 
     private void addStandbyObstacles(List<Condition> findings, Optional<NodeId> candidate) {
-        Optional<Rejection> rejection =
-                conditions.rejections().standbysRejection().or(() -> new CandidateSelector(conditions).readyStandbysRejection());
+        Optional<Rejection> rejection = conditions
+                .rejections()
+                .standbysRejection()
+                .or(() -> new CandidateSelector(conditions).readyStandbysRejection());
         if (rejection.isPresent()) {
             ConditionType type = switch (rejection.get().code()) {
                 case TOO_FEW_STANDBYS -> ConditionType.TOO_FEW_STANDBYS;

@@ -155,7 +155,8 @@ public record SiteLossAssessment(FailoverConditions conditions) {
 
     private static Outcome failoverOutcome(FailoverConditions after) {
         CandidateSelector selector = new CandidateSelector(after);
-        Optional<Rejection> rejection = after.rejections().automaticFailoverRejection().or(selector::readyStandbysRejection);
+        Optional<Rejection> rejection =
+                after.rejections().automaticFailoverRejection().or(selector::readyStandbysRejection);
         Optional<NodeId> candidate = selector.switchoverCandidates().stream().findFirst();
         if (rejection.isPresent() || candidate.isEmpty()) {
             return Outcome.blocked(rejection.map(Rejection::reason).orElse("no standby could be promoted"));

@@ -117,7 +117,9 @@ public final class DataLossTracker {
                         EventType.DATA_LOSS_MEASURED,
                         describeLoss(check.formerPrimary(), replaced, diverged)
                                 + retentionNote
-                                + (replaced && subscriptionRisk.isPresent() ? "; compare the subscribed tables, because " + subscriptionRisk.get() : ""),
+                                + (replaced && subscriptionRisk.isPresent()
+                                        ? "; compare the subscribed tables, because " + subscriptionRisk.get()
+                                        : ""),
                         evidence);
     }
 

@@ -190,8 +190,10 @@ public record ParameterRollout(FailoverConditions conditions) {
         PrimaryRecord record = conditions.record();
         boolean isOwn = conditions.snapshot().request().orElse(null) instanceof OperatorRequest.Switchover request
                 && request.operator().equals(ACTOR);
-        if (!isOwn) { return conditions; }
-return rollout()
+        if (!isOwn) {
+            return conditions;
+        }
+        return rollout()
                 .map(known ->
                         conditions.with(record.with(record.maintenanceTasks().with(known.withAnotherSwitchover()))))
                 .orElse(conditions);

@@ -23,16 +23,13 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Predicates and queries on a snapshot, shared by transition guards, transition actions and command planning. */
 public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) {
@@ -40,9 +37,11 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
     /** An agent that was lost earlier says nothing about its server now. Exceeds the 5 s poll of an idle cluster. */
     private static final Duration RECENT_AGENT_LOSS = Duration.ofSeconds(10);
 
-    public FailoverRejections rejections() { return new FailoverRejections(this); }
+    public FailoverRejections rejections() {
+        return new FailoverRejections(this);
+    }
 
-public PrimaryRecord record() {
+    public PrimaryRecord record() {
         return snapshot.record();
     }
 
@@ -508,9 +507,9 @@ public PrimaryRecord record() {
      */
     public Optional<WalPosition> primaryFinalPosition() {
         if (rollback().isPresent()) {
-return Optional.empty();
-}
-return latestReport(primary())
+            return Optional.empty();
+        }
+        return latestReport(primary())
                 .filter(this::isInCurrentEpoch)
                 .filter(report -> (!primaryState().confirmed() && isDetached(report))
                         || (report.postgres() == Postgres.FENCED && report.wal().stoppedCleanly()))

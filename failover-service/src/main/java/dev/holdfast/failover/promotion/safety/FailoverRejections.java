@@ -1,37 +1,16 @@
 package dev.holdfast.failover.promotion.safety;
 
-import dev.holdfast.failover.promotion.model.FailoverSnapshot;
-import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.policy.FailoverPolicy.Durability;
-import dev.holdfast.model.policy.FailoverPolicy.OnCrash;
-import dev.holdfast.model.policy.Site;
-import dev.holdfast.model.postgres.NodeProblem;
-import dev.holdfast.model.postgres.WalPosition;
-import dev.holdfast.model.replication.ActiveFailover;
-import dev.holdfast.model.replication.DriftStatus;
-import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.PrimaryState;
-import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.Rejection;
-import dev.holdfast.model.replication.SyncQuorum;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The reasons for which a failover or a request cannot start. */
@@ -39,11 +18,9 @@ public final class FailoverRejections {
 
     private final FailoverConditions conditions;
 
-
     FailoverRejections(FailoverConditions conditions) {
         this.conditions = conditions;
     }
-
 
     /** Returns why no automatic failover can be attempted, however certain the primary's failure is. */
     Optional<Rejection> attemptRejection() {
@@ -56,12 +33,15 @@ public final class FailoverRejections {
      * current primary.
      */
     public Optional<Rejection> staleRecordRejection() {
-        Optional<Rejection> known = conditions.record().blocked()
+        Optional<Rejection> known = conditions
+                .record()
+                .blocked()
                 .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD
                         || rejection.code() == Rejection.Code.RESTORE_IN_PROGRESS);
         return known.or(() -> conditions.snapshot().reports().values().stream()
                 .filter(report -> isPrimaryOrSyncStandby(report.node()))
-                .filter(report -> report.acceptedToken().compareTo(conditions.record().fencingToken()) > 0)
+                .filter(report ->
+                        report.acceptedToken().compareTo(conditions.record().fencingToken()) > 0)
                 .max(Comparator.comparing(NodeObservation::acceptedToken))
                 .map(report -> new Rejection(
                         Rejection.Code.STALE_RECORD,
@@ -86,7 +66,9 @@ public final class FailoverRejections {
                 Rejection.Code.OPERATION_IN_PROGRESS,
                 "only one operation can run at a time; the cluster is in phase "
                         + conditions.record().phase()
-                        + conditions.record().activeFailover()
+                        + conditions
+                                .record()
+                                .activeFailover()
                                 .map(activeFailover ->
                                         " (" + activeFailover.kind() + ", " + activeFailover.cause() + ")")
                                 .orElse(""));
@@ -120,13 +102,18 @@ public final class FailoverRejections {
                             + new PrimaryDowntime(conditions)
                                     .downSince()
                                     .map(since -> "; it has been down since " + since + ", and its start timeout is "
-                                            + conditions.policy().timing().start().toMillis() + " ms")
+                                            + conditions
+                                                    .policy()
+                                                    .timing()
+                                                    .start()
+                                                    .toMillis() + " ms")
                                     .orElse(""));
         }
         if (conditions.primaryState().confirmed() && conditions.isPrimaryServing()) {
             return rejection(
                     Rejection.Code.PRIMARY_STILL_SERVING,
-                    "the observers report " + conditions.primary() + " as " + conditions.snapshot().verdict()
+                    "the observers report " + conditions.primary() + " as "
+                            + conditions.snapshot().verdict()
                             + ", but its agent reports that it is serving as the primary"
                             + (conditions.lacksQuorumGuarantee() ? "" : " with enough standbys connected"));
         }
@@ -143,20 +130,23 @@ public final class FailoverRejections {
             return Optional.empty();
         }
         String causes = conditions.snapshot().members().stream()
-                .flatMap(member -> conditions.freshReport(member.id())
+                .flatMap(member -> conditions
+                        .freshReport(member.id())
                         .flatMap(report -> report.conditions().commandFailure())
                         .map(failure -> "; " + member.id() + ": " + failure)
                         .stream())
                 .collect(Collectors.joining());
         return rejection(
                 Rejection.Code.RECENTLY_ABORTED,
-                "the last attempt was aborted, and the next starts at " + conditions.record().notBefore() + causes);
+                "the last attempt was aborted, and the next starts at "
+                        + conditions.record().notBefore() + causes);
     }
 
     public Optional<Rejection> flappingRejection() {
         FailoverPolicy.Flapping flapping = conditions.policy().flapping();
         long recent = conditions.record().failovers().stream()
-                .filter(at -> at.plus(flapping.window()).isAfter(conditions.snapshot().now()))
+                .filter(at ->
+                        at.plus(flapping.window()).isAfter(conditions.snapshot().now()))
                 .count();
         return conditions.primaryState().confirmed() && recent >= flapping.limit()
                 ? rejection(
@@ -173,7 +163,8 @@ public final class FailoverRejections {
     private boolean isUnconfirmedPrimaryStarting() {
         return conditions.reliesOnLease()
                 && !conditions.primaryState().confirmed()
-                && conditions.freshReport(conditions.primary())
+                && conditions
+                        .freshReport(conditions.primary())
                         .filter(report -> report.role() == Role.PRIMARY && report.postgres() == Postgres.STARTING)
                         .isPresent();
     }
@@ -185,13 +176,18 @@ public final class FailoverRejections {
             return conflict;
         }
         if (!conditions.primaryState().confirmed()
-                && conditions.freshReport(conditions.primary()).filter(NodeObservation::canBeDetached).isPresent()) {
+                && conditions
+                        .freshReport(conditions.primary())
+                        .filter(NodeObservation::canBeDetached)
+                        .isPresent()) {
             return Optional.empty();
         }
         List<NodeId> ready = conditions.readyStandbys();
         int needed = conditions.lacksQuorumGuarantee() || conditions.isDataLossAllowed()
                 ? 1
-                : conditions.rules().requiredDetachCount(conditions.primaryState().guaranteed());
+                : conditions
+                        .rules()
+                        .requiredDetachCount(conditions.primaryState().guaranteed());
         if (conditions.usesFenceHook() && ready.isEmpty()) {
             return rejection(
                     Rejection.Code.TOO_FEW_STANDBYS, "no standby is HEALTHY, so there is no candidate to promote");

@@ -1,13 +1,11 @@
 package dev.holdfast.failover.publication.decision;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

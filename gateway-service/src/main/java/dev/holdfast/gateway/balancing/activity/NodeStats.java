@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.balancing.activity;
 
-import dev.holdfast.gateway.balancing.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.balancing.NodeLoad;
 import dev.holdfast.gateway.balancing.PeakEwmaLatency;
+import dev.holdfast.gateway.balancing.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;

@@ -61,9 +61,11 @@ public final class RegionLatencyMonitor implements AutoCloseable {
         }
 
         /** Returns the time, or empty if no connection has succeeded recently. */
-public Optional<Duration> timeIfReachable() { return isReachable() ? time : Optional.empty(); }
+        public Optional<Duration> timeIfReachable() {
+            return isReachable() ? time : Optional.empty();
+        }
 
-private RegionLatency withMeasurement(Optional<Duration> measured) {
+        private RegionLatency withMeasurement(Optional<Duration> measured) {
             double nowLost = measured.isPresent() ? 0 : 1;
             return new RegionLatency(
                     measured.map(now -> time.map(before -> movingAverage(before, now))
@@ -130,8 +132,7 @@ private RegionLatency withMeasurement(Optional<Duration> measured) {
         });
         latencies = Map.copyOf(measured);
         Map<RegionId, Duration> times = new HashMap<>();
-        measured.forEach((region, latency) ->
-                latency.timeIfReachable().ifPresent(time -> times.put(region, time)));
+        measured.forEach((region, latency) -> latency.timeIfReachable().ifPresent(time -> times.put(region, time)));
         List<RegionId> before = nearest;
         nearest = RegionRanking.rerank(before, times);
         if (!nearest.equals(before)) {

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.control.apiproxy;
 
-import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import dev.holdfast.gateway.http.tls.InternalClients;
+import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.ReplicaSelector;
 import dev.holdfast.platform.discovery.ServiceDirectory;

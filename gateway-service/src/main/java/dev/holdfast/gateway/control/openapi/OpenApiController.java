@@ -39,8 +39,10 @@ public final class OpenApiController {
                         .put("type", "openIdConnect")
                         .put(
                                 "openIdConnectUrl",
-                                oidc.issuer().get().toString().replaceFirst("/$", "") + "/.well-known/openid-configuration");
-                root.withArray("/security").addObject().putArray("oidc"); }
+                                oidc.issuer().get().toString().replaceFirst("/$", "")
+                                        + "/.well-known/openid-configuration");
+                root.withArray("/security").addObject().putArray("oidc");
+            }
             return HoldfastJson.jsonMapper().writeValueAsBytes(root);
         }
     }

@@ -1,13 +1,13 @@
 package dev.holdfast.gateway.forwarding.mirror;
 
 import dev.holdfast.gateway.forwarding.PrivateConnections;
-import dev.holdfast.gateway.routing.RouteMatch;
-import dev.holdfast.gateway.routing.RoutedCluster;
-import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.http.stage.BodyCopier;
 import dev.holdfast.gateway.http.stage.ForwardingChain;
 import dev.holdfast.gateway.http.stage.ForwardingStage;
 import dev.holdfast.gateway.http.stage.Subrequest;
+import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.routing.RoutedCluster;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.MirrorSettings;
 import dev.holdfast.model.traffic.Route;

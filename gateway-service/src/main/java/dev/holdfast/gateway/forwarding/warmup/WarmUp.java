@@ -1,10 +1,12 @@
 package dev.holdfast.gateway.forwarding.warmup;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.balancing.activity.GatewayMeters;
 import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.balancing.ejection.OutlierDetector;
+import dev.holdfast.gateway.balancing.hints.HintSender;
+import dev.holdfast.gateway.balancing.hints.HintSettings;
 import dev.holdfast.gateway.forwarding.AdmissionFilter;
 import dev.holdfast.gateway.forwarding.AttemptRecorder;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
@@ -16,11 +18,9 @@ import dev.holdfast.gateway.forwarding.NodeProbes;
 import dev.holdfast.gateway.forwarding.ProtocolClients;
 import dev.holdfast.gateway.forwarding.RequestHeadersFilter;
 import dev.holdfast.gateway.forwarding.RequestLifecycleFilter;
-import dev.holdfast.gateway.balancing.hints.HintSender;
-import dev.holdfast.gateway.balancing.hints.HintSettings;
 import dev.holdfast.gateway.http.ProblemResponseHandler;
-import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.http.rules.RouteSelector;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.platform.tls.ClientBundles;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

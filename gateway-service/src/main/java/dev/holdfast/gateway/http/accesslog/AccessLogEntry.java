@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.http.accesslog;
 
 import dev.holdfast.api.problem.ProblemType;
-import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.http.stage.Subrequest;
+import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Route;
 import io.netty.util.NetUtil;

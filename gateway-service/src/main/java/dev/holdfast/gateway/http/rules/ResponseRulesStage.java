@@ -2,11 +2,11 @@ package dev.holdfast.gateway.http.rules;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemType;
-import dev.holdfast.gateway.http.accesslog.AccessLogEntry;
 import dev.holdfast.gateway.http.ProblemResponseHandler;
-import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.http.accesslog.AccessLogEntry;
 import dev.holdfast.gateway.http.stage.ForwardingChain;
 import dev.holdfast.gateway.http.stage.ForwardingStage;
+import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.model.traffic.FixedResponse;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.http.tls;
 
 import dev.holdfast.gateway.http.RequestTarget;
-import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.http.rules.RouteSelector;
+import dev.holdfast.gateway.routing.RouteMatch;
 import java.util.Objects;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;

@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.http.transport;
 
-import dev.holdfast.gateway.http.accesslog.MalformedRequestEvent;
 import dev.holdfast.gateway.http.PathNormalizer;
 import dev.holdfast.gateway.http.RequestRules;
 import dev.holdfast.gateway.http.RequestTarget;
+import dev.holdfast.gateway.http.accesslog.MalformedRequestEvent;
 import dev.holdfast.gateway.http.workaround.ConnectionCloseHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.http.transport;
 
-import dev.holdfast.gateway.http.accesslog.MalformedRequestEvent;
 import dev.holdfast.gateway.http.PathNormalizer;
 import dev.holdfast.gateway.http.RequestRules;
 import dev.holdfast.gateway.http.RequestTarget;
+import dev.holdfast.gateway.http.accesslog.MalformedRequestEvent;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -1,9 +1,5 @@
 package dev.holdfast.gateway.balancing.ejection;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.RoutingState;
@@ -22,6 +18,8 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.platform.feed.RoutingProjection;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,12 +1,10 @@
 package dev.holdfast.gateway.balancing.retry;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

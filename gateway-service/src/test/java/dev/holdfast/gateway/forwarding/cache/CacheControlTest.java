@@ -1,11 +1,9 @@
 package dev.holdfast.gateway.forwarding.cache;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,16 +1,13 @@
 package dev.holdfast.gateway.forwarding.cache;
 
-import java.util.LinkedHashSet;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.forwarding.cache.Freshness.Usability;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -146,8 +143,19 @@ class CachePolicyTest {
     }
 
     private static String controls(Generator random) {
-        List<String> directives = List.of("public", "private", "no-store", "no-cache", "must-revalidate", "max-age=0", "max-age=60", "s-maxage=30", "stale-if-error=90", "stale-while-revalidate=90");
-        return String.join(", ", new LinkedHashSet<>(random.listOf(0, directives.size(), () -> random.oneOf(directives))));
+        List<String> directives = List.of(
+                "public",
+                "private",
+                "no-store",
+                "no-cache",
+                "must-revalidate",
+                "max-age=0",
+                "max-age=60",
+                "s-maxage=30",
+                "stale-if-error=90",
+                "stale-while-revalidate=90");
+        return String.join(
+                ", ", new LinkedHashSet<>(random.listOf(0, directives.size(), () -> random.oneOf(directives))));
     }
 
     @SeededTest

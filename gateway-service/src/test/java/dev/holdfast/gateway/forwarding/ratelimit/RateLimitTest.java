@@ -1,15 +1,13 @@
 package dev.holdfast.gateway.forwarding.ratelimit;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.RouteRule;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

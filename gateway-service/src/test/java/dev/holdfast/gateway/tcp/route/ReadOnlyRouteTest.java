@@ -1,9 +1,5 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.FeedCluster;
@@ -16,6 +12,8 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.feed.RoutingProjection;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

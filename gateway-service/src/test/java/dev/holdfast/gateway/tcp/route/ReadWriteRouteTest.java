@@ -1,9 +1,5 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.NodeId;
@@ -13,6 +9,8 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;

@@ -1,14 +1,12 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.feed.PostgresPrimary;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

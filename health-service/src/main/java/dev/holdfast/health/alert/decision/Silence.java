@@ -46,9 +46,9 @@ public record Silence(
     /** Returns the silence with the times of its current or next period. */
     public Silence at(Instant now) {
         if (now.isBefore(endsAt)) {
-return this;
-}
-return repeatEvery
+            return this;
+        }
+        return repeatEvery
                 .map(interval ->
                         interval.multipliedBy(Duration.between(endsAt, now).dividedBy(interval) + 1))
                 .map(shift -> withStartsAt(startsAt.plus(shift)).withEndsAt(endsAt.plus(shift)))

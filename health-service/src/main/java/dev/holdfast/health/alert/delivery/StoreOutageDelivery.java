@@ -128,9 +128,9 @@ public final class StoreOutageDelivery implements Reconciler<String> {
                         self
                                 + " cannot write to the store. Without the store, there are no failovers and no other alerts."));
         if (!rule.enabled() || now.isBefore(since.plus(rule.pendingPeriod()))) {
-return Optional.empty();
-}
-return Optional.of(AlertDecider.newAlert(signal, rule, since).withId(since.toEpochMilli()))
+            return Optional.empty();
+        }
+        return Optional.of(AlertDecider.newAlert(signal, rule, since).withId(since.toEpochMilli()))
                 .filter(alert -> settings.silences().stream().noneMatch(silence -> silence.matches(alert.key(), now)));
     }
 }

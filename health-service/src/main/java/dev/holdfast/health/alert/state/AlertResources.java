@@ -86,8 +86,9 @@ public final class AlertResources {
         return new JournalEntry(
                 type.name(),
                 actor,
-                alert.rule() == AlertType.REGION_DOWN ? label.apply(Signal.REGION)
-                        .map(RegionId::new) : Optional.empty(),
+                alert.rule() == AlertType.REGION_DOWN
+                        ? label.apply(Signal.REGION).map(RegionId::new)
+                        : Optional.empty(),
                 label.apply(Signal.CLUSTER).map(ClusterId::new),
                 label.apply(Signal.NODE).map(NodeId::new),
                 message,

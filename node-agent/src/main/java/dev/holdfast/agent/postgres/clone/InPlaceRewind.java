@@ -129,11 +129,12 @@ public final class InPlaceRewind {
         DataDirectory data = local.dataDirectory();
         // If anyone starts it while standby.signal is missing, its commits wait forever.
         ManagedSettings fenced = local.configuration().standbySettings(Optional.empty());
-        local.configuration().configure(
-                settings.effectiveRestoreCommand()
-                        .map(fenced::withRestoreCommand)
-                        .orElse(fenced),
-                false);
+        local.configuration()
+                .configure(
+                        settings.effectiveRestoreCommand()
+                                .map(fenced::withRestoreCommand)
+                                .orElse(fenced),
+                        false);
 
         if (settings.configuration()
                 .filter(directory -> !directory.equals(data.path()))

@@ -1,117 +1,11 @@
 package dev.holdfast.agent.postgres.engine;
 
-import org.slf4j.LoggerFactory;
-
-import org.slf4j.Logger;
-
-import java.util.UUID;
-
-import java.util.TreeSet;
-
-import java.util.Set;
-
-import java.util.Optional;
-
-import java.util.Map;
-
-import java.time.InstantSource;
-
-import java.time.Instant;
-
-import java.nio.file.Path;
-
-import java.nio.file.Files;
-
-import java.io.IOException;
-
-import dev.holdfast.model.replication.SyncQuorum;
-
-import dev.holdfast.model.replication.FencingToken;
-
-import dev.holdfast.model.postgres.WalPosition;
-
-import dev.holdfast.model.postgres.NodeParameters;
-
-import dev.holdfast.model.postgres.Drift;
-
-import dev.holdfast.model.postgres.DivergedWal;
-
-import dev.holdfast.model.objects.InitdbOptions;
-
-import dev.holdfast.model.network.Endpoint;
-
-import dev.holdfast.model.id.NodeId;
-
-import dev.holdfast.api.agent.ReloadResponse;
-
-import dev.holdfast.api.agent.CheckResponse;
-
-import dev.holdfast.api.agent.CheckRequest;
-
-import dev.holdfast.api.agent.AgentReport;
-
-import dev.holdfast.agent.process.UnprivilegedUser;
-
-import dev.holdfast.agent.postgres.replication.WriteVerifier;
-
-import dev.holdfast.agent.postgres.replication.SyncQuorumApplier;
-
-import dev.holdfast.agent.postgres.replication.StandbyStarter;
-
-import dev.holdfast.agent.postgres.replication.StandbySetup;
-
-import dev.holdfast.agent.postgres.replication.RejoinGate;
-
-import dev.holdfast.agent.postgres.replication.Promoter;
-
-import dev.holdfast.agent.postgres.replication.FailoverPrerequisites;
-
-import dev.holdfast.agent.postgres.replication.DurabilityAudit;
-
-import dev.holdfast.agent.postgres.replication.DivergedWalTracker;
-
-import dev.holdfast.agent.postgres.process.ServerObservation;
-
-import dev.holdfast.agent.postgres.process.ServerMonitor;
-
-import dev.holdfast.agent.postgres.process.ServerLog;
-
-import dev.holdfast.agent.postgres.process.RestartDeduplicator;
-
-import dev.holdfast.agent.postgres.process.GracefulShutdown;
-
-import dev.holdfast.agent.postgres.config.SettingOverrides;
-
-import dev.holdfast.agent.postgres.config.ProblemRegistry;
-
-import dev.holdfast.agent.postgres.config.DriftLog;
-
-import dev.holdfast.agent.postgres.clone.WalFetcher;
-
-import dev.holdfast.agent.postgres.clone.StagedRestore;
-
-import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
-
-import dev.holdfast.agent.postgres.clone.InPlaceRewind;
-
-import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
-
-import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
-
-import dev.holdfast.agent.postgres.PostgresBinaries;
-
-import dev.holdfast.agent.postgres.EngineSettings;
-
-import dev.holdfast.agent.postgres.ControlFile;
-
-import dev.holdfast.agent.postgres.ActionResult;
-
-import dev.holdfast.agent.disk.DurableFile;
-
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.api.agent.CheckRequest;
+import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.postgres.Lsn;
 import java.sql.Connection;
@@ -121,6 +15,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs a cluster's consistency checks in a read-only transaction with read-only privileges, so that a mistake in a
@@ -204,7 +99,6 @@ public final class ConsistencyCheckExecutor {
         return text;
     }
 
-
     /**
      * Runs a consistency check. Changes nothing, and may run concurrently with any action.
      *
@@ -216,8 +110,7 @@ public final class ConsistencyCheckExecutor {
             if (request.after().isPresent()) {
                 awaitReplay(request.after().get(), request.timeout());
                 return CheckResponse.of(
-                        execute(local.sqlClient(), request.check(), request.timeout()),
-                        Optional.empty());
+                        execute(local.sqlClient(), request.check(), request.timeout()), Optional.empty());
             }
             String result = execute(local.sqlClient(), request.check(), request.timeout());
             // Everything that the query saw precedes this marker in the WAL.

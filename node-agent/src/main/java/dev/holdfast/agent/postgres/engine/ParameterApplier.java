@@ -1,7 +1,5 @@
 package dev.holdfast.agent.postgres.engine;
 
-import dev.holdfast.agent.postgres.process.ServerConfiguration;
-
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -11,6 +9,7 @@ import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.LockoutCheck;
 import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.process.ServerConfiguration;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.model.network.Endpoint;

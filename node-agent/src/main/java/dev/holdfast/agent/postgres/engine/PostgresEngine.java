@@ -1,8 +1,6 @@
 package dev.holdfast.agent.postgres.engine;
 
-import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.ActionResult;
-import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
@@ -15,16 +13,11 @@ import dev.holdfast.agent.postgres.clone.StagedRestore;
 import dev.holdfast.agent.postgres.clone.WalFetcher;
 import dev.holdfast.agent.postgres.config.DriftLog;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
-import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.process.GracefulShutdown;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.RestartDeduplicator;
-import dev.holdfast.agent.postgres.process.ServerLog;
-import dev.holdfast.agent.postgres.process.ServerMonitor;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.postgres.replication.DivergedWalTracker;
-import dev.holdfast.agent.postgres.replication.DurabilityAudit;
-import dev.holdfast.agent.postgres.replication.FailoverPrerequisites;
 import dev.holdfast.agent.postgres.replication.Promoter;
 import dev.holdfast.agent.postgres.replication.RejoinGate;
 import dev.holdfast.agent.postgres.replication.StandbySetup;
@@ -33,34 +26,27 @@ import dev.holdfast.agent.postgres.replication.SyncQuorumApplier;
 import dev.holdfast.agent.postgres.replication.WriteVerifier;
 import dev.holdfast.agent.process.UnprivilegedUser;
 import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.CheckRequest;
-import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.objects.InitdbOptions;
 import dev.holdfast.model.postgres.DivergedWal;
-import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Performs the operations that commands request on the node's server. Every action is idempotent: after a crash at any
@@ -75,7 +61,7 @@ public final class PostgresEngine {
     private final LocalServer local;
     private final DataDirectorySwap swap;
     private final DivergedWalTracker divergedWal;
-    
+
     private final StandbySetup standbySetup;
     private final StandbyStarter standbyStarter;
     private final SyncQuorumApplier quorumApplier;
@@ -83,11 +69,11 @@ public final class PostgresEngine {
     private final GracefulShutdown shutdown;
     private final RestartDeduplicator restarts;
     private final ParameterApplier parameterApplier;
-    
+
     private final StagedRestore stagedRestore;
     private final ServerQueries queries;
-private final ServerAudit audit;
-private final DataMaintenance maintenance;
+    private final ServerAudit audit;
+    private final DataMaintenance maintenance;
     private volatile Optional<InitdbError> initdbError = Optional.empty();
 
     private record InitdbError(InitdbOptions options, String message) {}
@@ -98,7 +84,6 @@ private final DataMaintenance maintenance;
         this.binaries = binaries;
         this.clock = clock;
         this.local = new LocalServer(settings, binaries, poller, new DriftLog(clock, poller::now), onChange);
-        
 
         this.swap = new DataDirectorySwap(settings.data());
         this.divergedWal = new DivergedWalTracker(settings.logFile().resolveSibling("diverged-tail.json"), local);
@@ -123,10 +108,10 @@ private final DataMaintenance maintenance;
         this.shutdown = new GracefulShutdown(local);
         this.restarts = new RestartDeduplicator(settings);
         this.parameterApplier = new ParameterApplier(local, binaries);
-        
-this.queries = new ServerQueries(local, swap);
-this.audit = new ServerAudit(local, gate);
-this.maintenance = new DataMaintenance(local, swap, walArchiver, clock);
+
+        this.queries = new ServerQueries(local, swap);
+        this.audit = new ServerAudit(local, gate);
+        this.maintenance = new DataMaintenance(local, swap, walArchiver, clock);
     }
 
     /**
@@ -220,13 +205,19 @@ this.maintenance = new DataMaintenance(local, swap, walArchiver, clock);
         return local;
     }
 
-    public ServerQueries queries() { return queries; }
+    public ServerQueries queries() {
+        return queries;
+    }
 
-public ServerAudit audit() { return audit; }
+    public ServerAudit audit() {
+        return audit;
+    }
 
-public DataMaintenance maintenance() { return maintenance; }
+    public DataMaintenance maintenance() {
+        return maintenance;
+    }
 
-public PostgresBinaries binaries() {
+    public PostgresBinaries binaries() {
         return binaries;
     }
 

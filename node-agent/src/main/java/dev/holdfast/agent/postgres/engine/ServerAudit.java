@@ -1,83 +1,29 @@
 package dev.holdfast.agent.postgres.engine;
 
-import dev.holdfast.agent.disk.DurableFile;
-import dev.holdfast.agent.postgres.ActionResult;
-import dev.holdfast.agent.postgres.ControlFile;
-import dev.holdfast.agent.postgres.EngineSettings;
-import dev.holdfast.agent.postgres.Poller;
-import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
-import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
-import dev.holdfast.agent.postgres.clone.InPlaceRewind;
-import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
-import dev.holdfast.agent.postgres.clone.StagedRestore;
-import dev.holdfast.agent.postgres.clone.WalFetcher;
-import dev.holdfast.agent.postgres.config.DriftLog;
-import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
-import dev.holdfast.agent.postgres.process.GracefulShutdown;
 import dev.holdfast.agent.postgres.process.LocalServer;
-import dev.holdfast.agent.postgres.process.RestartDeduplicator;
-import dev.holdfast.agent.postgres.process.ServerLog;
-import dev.holdfast.agent.postgres.process.ServerMonitor;
-import dev.holdfast.agent.postgres.process.ServerObservation;
-import dev.holdfast.agent.postgres.replication.DivergedWalTracker;
 import dev.holdfast.agent.postgres.replication.DurabilityAudit;
 import dev.holdfast.agent.postgres.replication.FailoverPrerequisites;
-import dev.holdfast.agent.postgres.replication.Promoter;
 import dev.holdfast.agent.postgres.replication.RejoinGate;
-import dev.holdfast.agent.postgres.replication.StandbySetup;
-import dev.holdfast.agent.postgres.replication.StandbyStarter;
-import dev.holdfast.agent.postgres.replication.SyncQuorumApplier;
-import dev.holdfast.agent.postgres.replication.WriteVerifier;
-import dev.holdfast.agent.process.UnprivilegedUser;
-import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.CheckRequest;
-import dev.holdfast.api.agent.CheckResponse;
-import dev.holdfast.api.agent.ReloadResponse;
-import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.objects.InitdbOptions;
-import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Drift;
-import dev.holdfast.model.postgres.Lsn;
-import dev.holdfast.model.postgres.NodeParameters;
-import dev.holdfast.model.postgres.WalPosition;
-import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds settings and states of the running server that endanger durability or a failover. */
 public final class ServerAudit {
 
     private final LocalServer local;
     private final RejoinGate gate;
-private final DurabilityAudit audit;
-private final FailoverPrerequisites prerequisites;
-
+    private final DurabilityAudit audit;
+    private final FailoverPrerequisites prerequisites;
 
     ServerAudit(LocalServer local, RejoinGate gate) {
         this.local = local;
         this.gate = gate;
-this.audit = new DurabilityAudit(local);
-this.prerequisites = new FailoverPrerequisites(local);
+        this.audit = new DurabilityAudit(local);
+        this.prerequisites = new FailoverPrerequisites(local);
     }
-
 
     /** Returns the most recent drift, oldest first. */
     public List<Drift> recentDrifts() {

@@ -1,66 +1,16 @@
 package dev.holdfast.agent.postgres.engine;
 
-import dev.holdfast.agent.disk.DurableFile;
-import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.ControlFile;
-import dev.holdfast.agent.postgres.EngineSettings;
-import dev.holdfast.agent.postgres.Poller;
-import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
 import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
-import dev.holdfast.agent.postgres.clone.InPlaceRewind;
-import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
-import dev.holdfast.agent.postgres.clone.StagedRestore;
-import dev.holdfast.agent.postgres.clone.WalFetcher;
-import dev.holdfast.agent.postgres.config.DriftLog;
-import dev.holdfast.agent.postgres.config.ProblemRegistry;
-import dev.holdfast.agent.postgres.config.SettingOverrides;
-import dev.holdfast.agent.postgres.process.GracefulShutdown;
 import dev.holdfast.agent.postgres.process.LocalServer;
-import dev.holdfast.agent.postgres.process.RestartDeduplicator;
-import dev.holdfast.agent.postgres.process.ServerLog;
 import dev.holdfast.agent.postgres.process.ServerMonitor;
 import dev.holdfast.agent.postgres.process.ServerObservation;
-import dev.holdfast.agent.postgres.replication.DivergedWalTracker;
-import dev.holdfast.agent.postgres.replication.DurabilityAudit;
-import dev.holdfast.agent.postgres.replication.FailoverPrerequisites;
-import dev.holdfast.agent.postgres.replication.Promoter;
-import dev.holdfast.agent.postgres.replication.RejoinGate;
-import dev.holdfast.agent.postgres.replication.StandbySetup;
-import dev.holdfast.agent.postgres.replication.StandbyStarter;
-import dev.holdfast.agent.postgres.replication.SyncQuorumApplier;
-import dev.holdfast.agent.postgres.replication.WriteVerifier;
-import dev.holdfast.agent.process.UnprivilegedUser;
-import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.CheckRequest;
-import dev.holdfast.api.agent.CheckResponse;
-import dev.holdfast.api.agent.ReloadResponse;
-import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.objects.InitdbOptions;
-import dev.holdfast.model.postgres.DivergedWal;
-import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
-import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.WalPosition;
-import dev.holdfast.model.replication.FencingToken;
-import dev.holdfast.model.replication.SyncQuorum;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Answers questions about the server and its data. Changes nothing, and is safe at any time. */
 public final class ServerQueries {
@@ -71,12 +21,10 @@ public final class ServerQueries {
     private final LocalServer local;
     private final DataDirectorySwap swap;
 
-
     ServerQueries(LocalServer local, DataDirectorySwap swap) {
         this.local = local;
         this.swap = swap;
     }
-
 
     /**
      * Returns whether no server process is running, and the next start is as a standby without an upstream.
@@ -87,7 +35,8 @@ public final class ServerQueries {
         return !local.hasProcesses()
                 && (!local.dataDirectory().mayExist()
                         || (local.dataDirectory().hasStandbySignal()
-                                && local.dataDirectory().hasSettings(local.configuration().standbySettings(Optional.empty()))));
+                                && local.dataDirectory()
+                                        .hasSettings(local.configuration().standbySettings(Optional.empty()))));
     }
 
     /**
@@ -99,7 +48,9 @@ public final class ServerQueries {
         return observed.isPresent()
                 ? observed.get().inRecovery()
                         && observed.get().primaryConninfo().isEmpty()
-                : isMarkedAsStandby() && local.dataDirectory().hasSettings(local.configuration().standbySettings(Optional.empty()));
+                : isMarkedAsStandby()
+                        && local.dataDirectory()
+                                .hasSettings(local.configuration().standbySettings(Optional.empty()));
     }
 
     /**

@@ -10,10 +10,7 @@ import dev.holdfast.agent.postgres.config.AsyncStandbySlots;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.DeclaredParameters;
 import dev.holdfast.agent.postgres.config.DriftLog;
-import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
-import dev.holdfast.agent.postgres.config.SettingOverrides;
-import dev.holdfast.agent.postgres.wal.SlotWalLimit;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
@@ -23,9 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +41,7 @@ public final class LocalServer {
 
     private final EngineSettings settings;
     private final EngineSettings.Credentials credentials;
-private final ServerConfiguration configuration;
+    private final ServerConfiguration configuration;
     private final PostgresBinaries binaries;
     private final Poller poller;
     private final DriftLog drift;
@@ -82,7 +77,7 @@ private final ServerConfiguration configuration;
         this.asyncStandbySlots = new AsyncStandbySlots(settings.data(), poller::now);
         this.client = PostgresClient.forLoopback(address, credentials).withConnectionPool();
         this.postmasterProbe = new PostmasterProbe(address, poller::now);
-this.configuration = new ServerConfiguration(this, postmaster);
+        this.configuration = new ServerConfiguration(this, postmaster);
     }
 
     public EngineSettings settings() {
@@ -93,9 +88,11 @@ this.configuration = new ServerConfiguration(this, postmaster);
         return settings.timeouts();
     }
 
-    public ServerConfiguration configuration() { return configuration; }
+    public ServerConfiguration configuration() {
+        return configuration;
+    }
 
-public Poller poller() {
+    public Poller poller() {
         return poller;
     }
 

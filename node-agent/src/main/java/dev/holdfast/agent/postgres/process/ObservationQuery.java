@@ -1,48 +1,19 @@
 package dev.holdfast.agent.postgres.process;
 
-import dev.holdfast.agent.postgres.EngineSettings;
-import dev.holdfast.agent.postgres.InternalRole;
-import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.ReplicationTls;
 import dev.holdfast.agent.postgres.process.ServerObservation.Receiver;
 import dev.holdfast.agent.postgres.process.ServerObservation.Standby;
-import dev.holdfast.agent.postgres.wal.TimelineHistory;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.ReplicationSlot;
-import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.postgres.SlotName;
-import dev.holdfast.platform.tls.PemSocketFactory;
-import java.net.SocketTimeoutException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.Set;
-import java.util.function.Supplier;
-import org.apache.commons.dbcp2.PoolableConnection;
-import org.apache.commons.dbcp2.PoolableConnectionFactory;
-import org.apache.commons.dbcp2.PoolingDataSource;
-import org.apache.commons.pool2.PooledObject;
-import org.apache.commons.pool2.impl.GenericObjectPool;
-import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
-import org.postgresql.PGConnection;
-import org.postgresql.jdbc.PreferQueryMode;
-import org.postgresql.util.PSQLException;
-import org.springframework.core.NestedExceptionUtils;
 
 /** Reads a {@link ServerObservation} from a connection. */
 final class ObservationQuery {
@@ -86,11 +57,7 @@ final class ObservationQuery {
                 greatest(age(xmin), age(catalog_xmin)) AS xmin_age
             FROM pg_replication_slots AS s WHERE NOT temporary ORDER BY slot_name""";
 
-
-
-    private ObservationQuery() {
-    }
-
+    private ObservationQuery() {}
 
     static ServerObservation observe(Connection connection) throws SQLException {
         List<Standby> standbys = new ArrayList<>();
@@ -157,8 +124,9 @@ final class ObservationQuery {
                 row.getBoolean("active"),
                 invalidated,
                 invalidated ? 0 : row.getLong("retained_bytes"),
-                invalidated ? Optional.empty() : Optional.ofNullable(row.getString("xmin_age"))
-                        .map(Long::valueOf));
+                invalidated
+                        ? Optional.empty()
+                        : Optional.ofNullable(row.getString("xmin_age")).map(Long::valueOf));
     }
 
     private static Standby readStandby(ResultSet row) throws SQLException {

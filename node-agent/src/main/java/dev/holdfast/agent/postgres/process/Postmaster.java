@@ -125,7 +125,12 @@ public final class Postmaster {
 
     /** Signals the server to reload its configuration, and returns whether it has started far enough to handle that. */
     boolean reload() throws PostgresException {
-        Optional<ProcessHandle> process = process(); if (process.isEmpty() || status().isEmpty()) { return false; } signal("HUP", process.get().pid()); return true;
+        Optional<ProcessHandle> process = process();
+        if (process.isEmpty() || status().isEmpty()) {
+            return false;
+        }
+        signal("HUP", process.get().pid());
+        return true;
     }
 
     boolean isRunning() {

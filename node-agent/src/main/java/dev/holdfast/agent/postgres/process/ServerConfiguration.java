@@ -1,34 +1,18 @@
 package dev.holdfast.agent.postgres.process;
 
-import dev.holdfast.agent.disk.FileTree;
-import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.InternalRole;
-import dev.holdfast.agent.postgres.Poller;
-import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.config.AsyncStandbySlots;
 import dev.holdfast.agent.postgres.config.DataDirectory;
-import dev.holdfast.agent.postgres.config.DeclaredParameters;
-import dev.holdfast.agent.postgres.config.DriftLog;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
-import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.wal.SlotWalLimit;
-import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.postgres.Lsn;
-import dev.holdfast.model.replication.FencingToken;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Derives the settings that the agent manages, writes them, and makes the running server load them. */
 public final class ServerConfiguration {
@@ -47,11 +31,12 @@ public final class ServerConfiguration {
         this.postmaster = postmaster;
     }
 
-
     /** Returns whether this agent process has written the settings. */
-boolean hasWritten() { return lastWritten.isPresent(); }
+    boolean hasWritten() {
+        return lastWritten.isPresent();
+    }
 
-void rewriteParameters() throws PostgresException {
+    void rewriteParameters() throws PostgresException {
         WrittenSettings written = lastWritten.orElseThrow();
         configure(written.settings().withParameters(effectiveParameters()), written.clientsBlocked());
     }
@@ -75,11 +60,13 @@ void rewriteParameters() throws PostgresException {
             return;
         }
         boolean inEffect;
-        try (Connection connection = local.sqlClient().borrowConnection(local.timeouts().call())) {
+        try (Connection connection =
+                local.sqlClient().borrowConnection(local.timeouts().call())) {
             Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
             configure(desired, clientsBlocked);
             PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
-            inEffect = local.poller().pollUntil(local.timeouts().call(), () -> isInEffectAfterReload(before, desired, connection));
+            inEffect = local.poller()
+                    .pollUntil(local.timeouts().call(), () -> isInEffectAfterReload(before, desired, connection));
         } catch (SQLException e) {
             throw new PostgresException("Cannot reload the PostgreSQL configuration: " + e.getMessage(), e);
         }
@@ -184,7 +171,8 @@ void rewriteParameters() throws PostgresException {
     public void configure(DataDirectory directory, ManagedSettings desired, boolean clientsBlocked)
             throws PostgresException {
         lastWritten = Optional.of(new WrittenSettings(desired, clientsBlocked));
-        directory.configure(desired, local.settings().credentials(), local.settings().network(), clientsBlocked);
+        directory.configure(
+                desired, local.settings().credentials(), local.settings().network(), clientsBlocked);
         removeOverrides(directory);
     }
 
@@ -197,10 +185,12 @@ void rewriteParameters() throws PostgresException {
         SettingOverrides overrides = new SettingOverrides(directory);
         List<String> names = overrides.find();
         if (!names.isEmpty()) {
-            local.driftLog().record(
-                    SettingOverrides.FILE + " overrode " + String.join(", ", names)
-                            + ", which Holdfast manages. The agent removes such entries",
-                    names.contains(SettingOverrides.SYNCHRONOUS_STANDBY_NAMES) && !directory.hasStandbySignal());
+            local.driftLog()
+                    .record(
+                            SettingOverrides.FILE + " overrode " + String.join(", ", names)
+                                    + ", which Holdfast manages. The agent removes such entries",
+                            names.contains(SettingOverrides.SYNCHRONOUS_STANDBY_NAMES)
+                                    && !directory.hasStandbySignal());
             overrides.remove(names);
         }
     }
@@ -215,14 +205,17 @@ void rewriteParameters() throws PostgresException {
     public ManagedSettings primarySettings(Optional<String> synchronous) throws PostgresException {
         Map<String, String> effective = effectiveParameters();
         if (synchronous.equals(Optional.of("")) && ManagedSettings.synchronizesSlots(effective)) {
-            effective.putIfAbsent(ManagedSettings.STANDBY_SLOTS, local.asyncStandbySlots().setting());
+            effective.putIfAbsent(
+                    ManagedSettings.STANDBY_SLOTS, local.asyncStandbySlots().setting());
         }
-        return new ManagedSettings(local.settings().network().listenAddresses(), effective, Optional.empty(), synchronous);
+        return new ManagedSettings(
+                local.settings().network().listenAddresses(), effective, Optional.empty(), synchronous);
     }
 
     private Map<String, String> effectiveParameters() throws PostgresException {
         if (slotWalLimit.isEmpty()) {
-            slotWalLimit = Optional.of(SlotWalLimit.computeLimit(local.settings().data()));
+            slotWalLimit =
+                    Optional.of(SlotWalLimit.computeLimit(local.settings().data()));
         }
         Map<String, String> effective = new HashMap<>(local.parameters().effectiveParameters());
         effective.putIfAbsent(SlotWalLimit.SETTING, slotWalLimit.get());

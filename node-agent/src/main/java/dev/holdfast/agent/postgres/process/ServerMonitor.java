@@ -73,7 +73,9 @@ public final class ServerMonitor implements AutoCloseable {
         }
         ServerObservation observed = local.withWalEnd(ObservationQuery.observe(open));
         // The timeline and the end of WAL of any other standby can change without a trace in the fingerprint.
-        previous = !observed.inRecovery() || observed.isStreaming() ? Optional.of(new Previous(fingerprint, now, observed)) : Optional.empty();
+        previous = !observed.inRecovery() || observed.isStreaming()
+                ? Optional.of(new Previous(fingerprint, now, observed))
+                : Optional.empty();
         return observed;
     }
 

@@ -36,7 +36,9 @@ public final class Promoter {
      */
     public void startNewPrimary(SyncQuorum quorum) throws PostgresException, InterruptedException {
         local.dataDirectory().removeStandbySignal();
-        local.configuration().configure(local.configuration().primarySettings(Optional.of(ManagedSettings.formatAny(quorum))), false);
+        local.configuration()
+                .configure(
+                        local.configuration().primarySettings(Optional.of(ManagedSettings.formatAny(quorum))), false);
         local.start();
         quorumApplier.recordInitialQuorum(quorum, local.observe());
         quorumApplier.createSlotsLater(quorum);
@@ -52,7 +54,12 @@ public final class Promoter {
         if (!local.observe().inRecovery()) {
             throw new PostgresException("The server is already a primary");
         }
-        local.configuration().apply(local.configuration().standbySettings(Optional.of(upstream)).withQuorum(quorum), false);
+        local.configuration()
+                .apply(
+                        local.configuration()
+                                .standbySettings(Optional.of(upstream))
+                                .withQuorum(quorum),
+                        false);
         return ActionResult.of("ready for promotion");
     }
 
@@ -70,7 +77,8 @@ public final class Promoter {
     public ActionResult promote(SyncQuorum quorum) throws PostgresException, InterruptedException {
         ServerObservation before = local.observe();
         if (before.inRecovery()) {
-            ManagedSettings settings = local.configuration().primarySettings(Optional.of(ManagedSettings.formatAny(quorum)));
+            ManagedSettings settings =
+                    local.configuration().primarySettings(Optional.of(ManagedSettings.formatAny(quorum)));
             if (!isPrepared(quorum, before)) {
                 if (!before.primaryConninfo().isEmpty() || before.receiver().isPresent()) {
                     throw new PostgresException("Cannot promote a standby that is neither detached nor prepared");
@@ -153,7 +161,10 @@ public final class Promoter {
         if (!isConfiguredAsPrimary(quorum)) {
             // Do this before any wait: with a standby's settings on disk, the next reload would block all commits.
             local.dataDirectory().removeStandbySignal();
-            local.configuration().configure(local.configuration().primarySettings(names), local.dataDirectory().areClientsBlocked());
+            local.configuration()
+                    .configure(
+                            local.configuration().primarySettings(names),
+                            local.dataDirectory().areClientsBlocked());
         }
         if (hasQuorum) {
             Lsn walEnd = current.written().orElseThrow();
@@ -192,7 +203,8 @@ public final class Promoter {
      */
     public boolean isConfiguredAsPrimary(Optional<SyncQuorum> quorum) throws PostgresException {
         return !local.dataDirectory().hasStandbySignal()
-                && local.dataDirectory().hasSettings(local.configuration().primarySettings(quorum.map(ManagedSettings::formatAny)));
+                && local.dataDirectory()
+                        .hasSettings(local.configuration().primarySettings(quorum.map(ManagedSettings::formatAny)));
     }
 
     /**
@@ -220,7 +232,8 @@ public final class Promoter {
      * @throws InterruptedException if interrupted while waiting for the reload, before any session is terminated
      */
     public void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
-        local.configuration().apply(local.configuration().primarySettings(quorum.map(ManagedSettings::formatAny)), true);
+        local.configuration()
+                .apply(local.configuration().primarySettings(quorum.map(ManagedSettings::formatAny)), true);
         local.queryValue(
                 """
                 SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
@@ -238,7 +251,8 @@ public final class Promoter {
      * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
      */
     public void unblockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
-        local.configuration().apply(local.configuration().primarySettings(quorum.map(ManagedSettings::formatAny)), false);
+        local.configuration()
+                .apply(local.configuration().primarySettings(quorum.map(ManagedSettings::formatAny)), false);
     }
 
     /**

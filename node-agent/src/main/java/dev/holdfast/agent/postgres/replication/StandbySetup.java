@@ -246,7 +246,8 @@ public final class StandbySetup {
     public void detach(SyncQuorum quorum) throws PostgresException, InterruptedException {
         local.finishStopping();
         local.requireStandby();
-        local.configuration().apply(local.configuration().standbySettings(Optional.empty()).withQuorum(quorum), false);
+        local.configuration()
+                .apply(local.configuration().standbySettings(Optional.empty()).withQuorum(quorum), false);
         if (!local.isRunning()) {
             local.start();
         }
@@ -272,9 +273,12 @@ public final class StandbySetup {
                 && observed.receiver().isEmpty()
                 && observed.endKnown()
                 && local.dataDirectory().hasStandbySignal()
-                && local.configuration().isApplied(
-                        local.configuration().standbySettings(Optional.empty()).withStandbyNames(observed.synchronousStandbyNames()),
-                        observed);
+                && local.configuration()
+                        .isApplied(
+                                local.configuration()
+                                        .standbySettings(Optional.empty())
+                                        .withStandbyNames(observed.synchronousStandbyNames()),
+                                observed);
     }
 
     /**
@@ -287,7 +291,8 @@ public final class StandbySetup {
             throws PostgresException, InterruptedException {
         return observed.isStreamingFrom(upstream)
                 && local.dataDirectory().hasStandbySignal()
-                && local.configuration().isApplied(local.configuration().standbySettings(Optional.of(upstream)), observed)
+                && local.configuration()
+                        .isApplied(local.configuration().standbySettings(Optional.of(upstream)), observed)
                 && new CatchUp(local, fetcher, upstream, local.clientFor(upstream)).isReceiving();
     }
 

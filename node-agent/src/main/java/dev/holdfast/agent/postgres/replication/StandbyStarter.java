@@ -53,7 +53,8 @@ public final class StandbyStarter {
         } else if (local.isReady()) {
             local.configuration().apply(local.configuration().standbySettings(verified), false);
         } else {
-            boolean signaled = local.configuration().applyBySignal(local.configuration().standbySettings(verified), false);
+            boolean signaled =
+                    local.configuration().applyBySignal(local.configuration().standbySettings(verified), false);
             local.start(signaled || upstream.isEmpty() ? retry : new Retry(upstream.get()));
         }
     }
@@ -65,7 +66,9 @@ public final class StandbyStarter {
      *     fails, the result is false instead
      */
     public boolean connect(Endpoint upstream) throws PostgresException {
-        return canConnectTo(upstream) && local.configuration().applyBySignal(local.configuration().standbySettings(Optional.of(upstream)), false);
+        return canConnectTo(upstream)
+                && local.configuration()
+                        .applyBySignal(local.configuration().standbySettings(Optional.of(upstream)), false);
     }
 
     /** Tries to connect at intervals until it succeeds. */

@@ -123,7 +123,10 @@ public final class SyncQuorumApplier {
         effective
                 .filter(known -> known.serverStartedAt().equals(observed.startedAt()))
                 .map(known -> ManagedSettings.formatAny(known.quorum()))
-                .filter(expected -> !expected.equals(actual) && !actual.equals(ManagedSettings.UNSATISFIABLE_QUORUM) && !local.configuration().lastWrittenStandbyNames().equals(Optional.of(actual))).map(expected -> "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'")
+                .filter(expected -> !expected.equals(actual)
+                        && !actual.equals(ManagedSettings.UNSATISFIABLE_QUORUM)
+                        && !local.configuration().lastWrittenStandbyNames().equals(Optional.of(actual)))
+                .map(expected -> "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'")
                 .ifPresent(drift -> local.driftLog().record(drift, true));
     }
 
@@ -151,8 +154,10 @@ public final class SyncQuorumApplier {
     }
 
     private void writeStandbyNames(String names) throws PostgresException, InterruptedException {
-        local.configuration().apply(
-                local.configuration().primarySettings(Optional.of(names)), local.dataDirectory().areClientsBlocked());
+        local.configuration()
+                .apply(
+                        local.configuration().primarySettings(Optional.of(names)),
+                        local.dataDirectory().areClientsBlocked());
     }
 
     /** Waits for all senders to load the settings. A sender that does not is terminated, and its standby reconnects. */

@@ -1,8 +1,8 @@
 package dev.holdfast.agent.postgres.wal;
 
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

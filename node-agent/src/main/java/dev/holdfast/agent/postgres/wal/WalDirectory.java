@@ -2,9 +2,9 @@ package dev.holdfast.agent.postgres.wal;
 
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.postgres.WalPosition;
 import java.io.IOException;
 import java.nio.ByteBuffer;

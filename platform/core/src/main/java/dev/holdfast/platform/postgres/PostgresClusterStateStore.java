@@ -1,10 +1,10 @@
 package dev.holdfast.platform.postgres;
 
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.holdfast.platform.postgres;
 
-import dev.holdfast.platform.reconciler.ReconcileContext;
-import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.postgres.ColumnCipher.Column;
 import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
 import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.holdfast.platform.postgres;
 
+import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
 import dev.holdfast.platform.store.DecryptionException;
 import dev.holdfast.platform.store.EncryptionKeys;
-import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

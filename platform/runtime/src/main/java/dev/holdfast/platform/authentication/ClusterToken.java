@@ -29,9 +29,9 @@ final class ClusterToken {
         byte[] expected =
                 Scope.AGENT.deriveToken(matcher.group(1), serviceToken).getBytes(US_ASCII);
         if (Stream.of(matcher.group(2).split("\\.", -1))
-                        .noneMatch(value -> MessageDigest.isEqual(value.getBytes(US_ASCII), expected))) {
-return Optional.empty();
-}
-return Optional.of(matcher.group(1));
+                .noneMatch(value -> MessageDigest.isEqual(value.getBytes(US_ASCII), expected))) {
+            return Optional.empty();
+        }
+        return Optional.of(matcher.group(1));
     }
 }

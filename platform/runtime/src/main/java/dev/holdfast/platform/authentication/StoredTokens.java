@@ -45,8 +45,9 @@ public final class StoredTokens {
         String hash = TokenDirectory.sha256(token);
         long now = nanoClock.getAsLong();
         Reading known = latest;
-        Optional<Map<String, TokenHolder>> recent = now - known.startedAt() < MAX_AGE.toNanos() ? known.holders() : Optional.empty();
-return recent.map(holders -> holders.get(hash))
+        Optional<Map<String, TokenHolder>> recent =
+                now - known.startedAt() < MAX_AGE.toNanos() ? known.holders() : Optional.empty();
+        return recent.map(holders -> holders.get(hash))
                 .or(() -> Optional.ofNullable(readSince(now).get(hash)));
     }
 

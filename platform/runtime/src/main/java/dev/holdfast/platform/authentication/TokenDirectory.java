@@ -63,7 +63,11 @@ public final class TokenDirectory {
 
     /** Returns the cluster whose agents have {@code token}. Only a process with a service token can tell. */
     Optional<String> findCluster(String token) {
-        return serviceToken.filter(own -> lookup(own).filter(holder -> holder.allows(Scope.SERVICE)).isPresent()).flatMap(own -> ClusterToken.verify(token, own));
+        return serviceToken
+                .filter(own -> lookup(own)
+                        .filter(holder -> holder.allows(Scope.SERVICE))
+                        .isPresent())
+                .flatMap(own -> ClusterToken.verify(token, own));
     }
 
     /** Returns the token with which this process calls the control services; empty if it has none. */

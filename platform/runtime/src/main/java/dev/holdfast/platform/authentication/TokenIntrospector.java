@@ -58,8 +58,9 @@ public final class TokenIntrospector implements OpaqueTokenIntrospector {
                     .map(holder -> principalOf(holder, Map.of()))
                     .or(() -> lookUpStored(token)
                             .map(holder -> principalOf(holder, Map.of(REVOCATION, newRevocationTest(token)))))
-                    .or(() -> token.contains(".") ? oidc
-                            .map(verifier -> principalOf(verifier.verify(token), Map.of())) : Optional.empty())
+                    .or(() -> token.contains(".")
+                            ? oidc.map(verifier -> principalOf(verifier.verify(token), Map.of()))
+                            : Optional.empty())
                     .orElseThrow(() -> new BadOpaqueTokenException("unknown token"));
         } catch (ProblemException e) {
             throw new BadOpaqueTokenException("rejected token", e);
@@ -68,9 +69,9 @@ public final class TokenIntrospector implements OpaqueTokenIntrospector {
 
     private Optional<TokenHolder> lookUpStored(String token) {
         if (!token.startsWith(AcceptedToken.PREFIX)) {
-return Optional.empty();
-}
-return storedTokens.flatMap(stored -> stored.lookup(token));
+            return Optional.empty();
+        }
+        return storedTokens.flatMap(stored -> stored.lookup(token));
     }
 
     private BooleanSupplier newRevocationTest(String token) {

@@ -226,7 +226,9 @@ final class RegionRolloutDecider {
         boolean elapsed = isPromoted() || !now.isBefore(rollout.since().plus(strategy.scaleDownDelay()));
         // Even a promotion retains the previous instances until the new release is fully ready.
         Optional<Blocker> blocker = Optional.of(Blocker.INSTANCES);
-if (isFullyReady()) { blocker = isPromoted() ? Optional.empty() : missingAnalysis(); }
+        if (isFullyReady()) {
+            blocker = isPromoted() ? Optional.empty() : missingAnalysis();
+        }
         Rollout next = rollout.blockedBy(elapsed ? blocker : Optional.empty(), now);
         if (!elapsed || blocker.isPresent()) {
             return new Decision(next, desiredWhileHeld());

@@ -206,8 +206,10 @@ final class ReleaseAnalysis {
         boolean isComparable = 2 * previous.recent().requests() >= recent.requests()
                 || (current.total().requests() >= limits.minRequests()
                         && current.total().clientErrorRate().value() > limit);
-        if (!isComparable) { return Optional.empty(); }
-return exceeding(ReleaseStats::clientErrorRate, limit)
+        if (!isComparable) {
+            return Optional.empty();
+        }
+        return exceeding(ReleaseStats::clientErrorRate, limit)
                 .map(stats -> "%d of %d responses had a 4xx status (%s, compared with %s for the previous release)"
                         .formatted(
                                 stats.clientErrors(),

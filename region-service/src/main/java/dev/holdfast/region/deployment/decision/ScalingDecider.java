@@ -104,10 +104,13 @@ public final class ScalingDecider {
     private static Stream<Target> targets(Scaling scaling, ScalingInputs inputs) {
         Optional<Target> rate =
                 scaling.nodeRate().map(desired -> rateTarget(inputs.rate() / Math.max(1, inputs.nodes()), desired));
-        Optional<Target> latency = inputs.latency().isPositive() ? scaling.latency()
-                .map(desired -> latencyTarget(inputs.latency().toNanos() * inputs.growthFactor(), desired)) : Optional.empty();
-        Optional<Target> cpu = inputs.cpu().isPresent() ? scaling.cpu()
-                .map(desired -> cpuTarget(inputs.cpu().getAsDouble() * inputs.growthFactor(), desired)) : Optional.empty();
+        Optional<Target> latency = inputs.latency().isPositive()
+                ? scaling.latency()
+                        .map(desired -> latencyTarget(inputs.latency().toNanos() * inputs.growthFactor(), desired))
+                : Optional.empty();
+        Optional<Target> cpu = inputs.cpu().isPresent()
+                ? scaling.cpu().map(desired -> cpuTarget(inputs.cpu().getAsDouble() * inputs.growthFactor(), desired))
+                : Optional.empty();
         return Stream.of(rate, latency, cpu).flatMap(Optional::stream);
     }
 

@@ -222,7 +222,11 @@ public final class KubernetesDeployer implements AutoCloseable {
                 .flatMap(listing -> listing.pods().stream())
                 .filter(pod ->
                         pod.runningSince().isPresent() && Objects.equals(restarts.get(pod.node()), pod.restarts()))
-                .forEach(pod -> { if (holdsLease.getAsBoolean()) { deletePod(region, target, pod); } });
+                .forEach(pod -> {
+                    if (holdsLease.getAsBoolean()) {
+                        deletePod(region, target, pod);
+                    }
+                });
     }
 
     private static void deletePod(RegionId region, Target target, PodState pod) {

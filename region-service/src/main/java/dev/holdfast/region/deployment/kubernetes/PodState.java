@@ -31,11 +31,13 @@ public record PodState(
                 || status.map(PodStatus::getPhase).filter("Failed"::equals).isPresent();
         // The kubelet increments restartCount only when it starts the next container.
         int restarts = container.map(ContainerStatus::getRestartCount).orElse(0) + (exited && !terminating ? 1 : 0);
-        Optional<Instant> runningSince = !terminating && !exited ? container
-                .map(ContainerStatus::getState)
-                .map(ContainerState::getRunning)
-                .map(ContainerStateRunning::getStartedAt)
-                .map(Instant::parse) : Optional.empty();
+        Optional<Instant> runningSince = !terminating && !exited
+                ? container
+                        .map(ContainerStatus::getState)
+                        .map(ContainerState::getRunning)
+                        .map(ContainerStateRunning::getStartedAt)
+                        .map(Instant::parse)
+                : Optional.empty();
         return new PodState(
                 pod.getMetadata().getName(),
                 pod.getMetadata().getLabels().getOrDefault(KubernetesLabels.APPLICATION, ""),

@@ -95,14 +95,19 @@ public final class ClusterFailoverDecider {
         RegionResponseRates rates =
                 RegionResponseRates.of(region, cluster.cluster().id(), traffic);
         Optional<Failure> failure = Optional.empty();
-Optional<Instant> downSince = downSince(region, cluster, thresholds);
-if (hasErrors(rates.own(), thresholds)) {
-failure = Optional.of(new Failure("at least %d%% of its responses are errors".formatted(thresholds.errorPercent()), Optional.empty()));
-} else if (downSince.isPresent() && causesPanic(region, cluster, spec.balancing().panicThreshold())) {
-failure = Optional.of(new Failure("its unhealthy nodes receive requests in panic mode", downSince));
-}
-if (failure.isEmpty() || ratesElsewhere(region, cluster, traffic).noneMatch(thresholds::isAcceptable)) { return Optional.empty(); }
-return failure;
+        Optional<Instant> downSince = downSince(region, cluster, thresholds);
+        if (hasErrors(rates.own(), thresholds)) {
+            failure = Optional.of(new Failure(
+                    "at least %d%% of its responses are errors".formatted(thresholds.errorPercent()),
+                    Optional.empty()));
+        } else if (downSince.isPresent()
+                && causesPanic(region, cluster, spec.balancing().panicThreshold())) {
+            failure = Optional.of(new Failure("its unhealthy nodes receive requests in panic mode", downSince));
+        }
+        if (failure.isEmpty() || ratesElsewhere(region, cluster, traffic).noneMatch(thresholds::isAcceptable)) {
+            return Optional.empty();
+        }
+        return failure;
     }
 
     private static boolean hasErrors(ResponseRate rate, Thresholds thresholds) {

@@ -2,11 +2,11 @@ package dev.holdfast.region.evacuation.decision;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.model.evacuation.Evacuation.Cause;
 import dev.holdfast.region.model.evacuation.Evacuation.Phase;
 import dev.holdfast.region.model.evacuation.EvacuationPlan;
-import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.holdfast.region.evacuation.decision;
 
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Instant;
 import java.util.List;

@@ -106,11 +106,16 @@ public record RegionHealth(
                 .toList();
         RegionResponseRates responseRates = RegionResponseRates.of(region, evidence.state(), evidence.traffic());
         Optional<Failure> failure = Optional.empty();
-if (observers.hasQuorum()) { failure = reachedAt(down, Math.max(MIN_DOWN_NODES, thresholds.downCount(nodes)))
-.flatMap(nodesSince -> clustersDownSince(region, clusters, evidence, thresholds)
-.map(clustersSince -> clustersSince.isAfter(nodesSince) ? clustersSince : nodesSince))
-.map(since -> new Failure("%d of its %d nodes are down".formatted(down.size(), nodes), Optional.of(since))); }
-if (failure.isEmpty() && haveClustersErrors(region, clusters, evidence.traffic(), thresholds)) { failure = errorRateFailure(responseRates, thresholds); }
+        if (observers.hasQuorum()) {
+            failure = reachedAt(down, Math.max(MIN_DOWN_NODES, thresholds.downCount(nodes)))
+                    .flatMap(nodesSince -> clustersDownSince(region, clusters, evidence, thresholds)
+                            .map(clustersSince -> clustersSince.isAfter(nodesSince) ? clustersSince : nodesSince))
+                    .map(since -> new Failure(
+                            "%d of its %d nodes are down".formatted(down.size(), nodes), Optional.of(since)));
+        }
+        if (failure.isEmpty() && haveClustersErrors(region, clusters, evidence.traffic(), thresholds)) {
+            failure = errorRateFailure(responseRates, thresholds);
+        }
         return new RegionHealth(region, nodes, down.size(), failure, responseRates);
     }
 

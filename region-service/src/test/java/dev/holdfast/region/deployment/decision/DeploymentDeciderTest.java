@@ -1,11 +1,5 @@
 package dev.holdfast.region.deployment.decision;
 
-import org.junit.jupiter.api.Tag;
-
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.RegionId;
@@ -16,6 +10,8 @@ import dev.holdfast.region.model.deployment.Rollout.Phase;
 import dev.holdfast.region.model.deployment.RolloutPlan;
 import dev.holdfast.region.model.deployment.RolloutPlan.OnFailure;
 import dev.holdfast.region.model.deployment.Strategy;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -24,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

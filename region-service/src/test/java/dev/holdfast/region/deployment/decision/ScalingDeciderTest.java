@@ -1,17 +1,14 @@
 package dev.holdfast.region.deployment.decision;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.region.model.deployment.Scaling;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 

@@ -1,22 +1,20 @@
 package dev.holdfast.region.evacuation.decision;
 
-import dev.holdfast.testing.SeededTest;
-
-import dev.holdfast.testing.Generator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.model.evacuation.Evacuation.Phase;
 import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import dev.holdfast.region.model.evacuation.EvacuationPlan;
-import dev.holdfast.region.load.RegionLoads;
-import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.testing.Generator;
+import dev.holdfast.testing.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

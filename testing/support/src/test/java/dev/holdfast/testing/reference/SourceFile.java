@@ -1,7 +1,5 @@
 package dev.holdfast.testing.reference;
 
-import dev.holdfast.testing.SourceTree;
-
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -13,9 +11,9 @@ import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreeScanner;
+import dev.holdfast.testing.SourceTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -44,7 +41,14 @@ record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees t
     private static final Set<String> NOT_SHIPPED = Set.of("testing", "benchmarks", "quickstart-launcher");
 
     /** Returns the directories of the modules that make up the services. */
-    static List<String> modules() { return SourceTree.all().stream().map(SourceTree::module).distinct().filter(module -> !NOT_SHIPPED.contains(Path.of(module).getName(0).toString())).toList(); }
+    static List<String> modules() {
+        return SourceTree.all().stream()
+                .map(SourceTree::module)
+                .distinct()
+                .filter(module ->
+                        !NOT_SHIPPED.contains(Path.of(module).getName(0).toString()))
+                .toList();
+    }
 
     /** Parses the production code of the services. */
     static List<SourceFile> parseAll() throws IOException {
@@ -53,15 +57,19 @@ record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees t
 
     /** Returns the module of each production source file of these modules, in a stable order. */
     static Map<Path, String> mainSources(List<String> modules) {
-Map<Path, String> sources = new LinkedHashMap<>();
-SourceTree.all().stream().filter(tree -> modules.contains(tree.module())).forEach(tree -> tree.files("main/java").forEach(path -> sources.put(path, tree.module())));
-return sources;
+        Map<Path, String> sources = new LinkedHashMap<>();
+        SourceTree.all().stream()
+                .filter(tree -> modules.contains(tree.module()))
+                .forEach(tree -> tree.files("main/java").forEach(path -> sources.put(path, tree.module())));
+        return sources;
     }
 
     /** Parses the files that declare these types. */
     static List<SourceFile> parse(Collection<Class<?>> types) throws IOException {
         Map<Path, String> modules = new LinkedHashMap<>();
-for (Class<?> type : types) { SourceTree tree = SourceTree.of(type); tree.sourcesOf(type).forEach(file -> modules.put(file, tree.module()));
+        for (Class<?> type : types) {
+            SourceTree tree = SourceTree.of(type);
+            tree.sourcesOf(type).forEach(file -> modules.put(file, tree.module()));
         }
         return parse(modules);
     }

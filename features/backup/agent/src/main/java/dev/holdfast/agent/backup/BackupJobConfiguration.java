@@ -1,7 +1,5 @@
 package dev.holdfast.agent.backup;
 
-import java.util.List;
-
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.clock.StoreClock;
 import dev.holdfast.agent.command.CommandExecutor;
@@ -9,6 +7,7 @@ import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -62,7 +61,9 @@ class BackupJobConfiguration {
             WalArchive archive,
             RestorePreview preview,
             CommitSampler commits,
-            TablespaceMonitor tablespaces, List<CopyCleanup> cleanups, StoreClock clock) {
+            TablespaceMonitor tablespaces,
+            List<CopyCleanup> cleanups,
+            StoreClock clock) {
         return new BackupJobs(
                 new BackupTasks(
                         executor.record().cluster(),
@@ -71,7 +72,9 @@ class BackupJobConfiguration {
                         archive,
                         preview,
                         commits,
-                        tablespaces, cleanups, clock),
+                        tablespaces,
+                        cleanups,
+                        clock),
                 RESPONSE_WAIT);
     }
 }

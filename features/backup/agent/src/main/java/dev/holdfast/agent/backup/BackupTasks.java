@@ -14,24 +14,24 @@ import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.postgres.ClockSkew;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.BackupDefect;
-import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.recovery.ClusterHistory;
 import dev.holdfast.model.recovery.RecoveryPlan;
 import dev.holdfast.model.recovery.RecoveryPlanner;
 import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.recovery.UnrecoverableTargetException;
 import dev.holdfast.model.recovery.VerificationReport;
-import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.policy.ConsistencyCheck;
-import dev.holdfast.model.postgres.ClockSkew;
-import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -73,7 +73,7 @@ final class BackupTasks implements JobRunner {
     private final CommitSampler commits;
     private final TablespaceMonitor tablespaces;
     private final List<CopyCleanup> cleanups;
-private final StoreClock clock;
+    private final StoreClock clock;
 
     BackupTasks(
             ClusterId cluster,
@@ -82,7 +82,9 @@ private final StoreClock clock;
             WalArchive archive,
             RestorePreview preview,
             CommitSampler commits,
-            TablespaceMonitor tablespaces, List<CopyCleanup> cleanups, StoreClock clock) {
+            TablespaceMonitor tablespaces,
+            List<CopyCleanup> cleanups,
+            StoreClock clock) {
         this.cluster = cluster;
         this.local = engine.localServer();
         this.binaries = engine.binaries();
@@ -93,7 +95,7 @@ private final StoreClock clock;
         this.commits = commits;
         this.tablespaces = tablespaces;
         this.cleanups = List.copyOf(cleanups);
-this.clock = clock;
+        this.clock = clock;
     }
 
     @Override
@@ -303,7 +305,9 @@ this.clock = clock;
                     .orElse(plan.timeline().id()));
             boolean isCopy = !source.cluster().equals(cluster);
             server.adopt(isCopy);
-            for (CopyCleanup cleanup : cleanups) { cleanup.clean(server); }
+            for (CopyCleanup cleanup : cleanups) {
+                cleanup.clean(server);
+            }
             recovery.restoreAutoConfiguration();
             new PreparedTransactionLimit(local, binaries).require(server, request.parameters());
             staged.markStaged(id);

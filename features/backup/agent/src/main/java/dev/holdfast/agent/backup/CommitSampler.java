@@ -1,7 +1,5 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
@@ -10,6 +8,7 @@ import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.recovery.ArchivedCommit;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.UnusableSegment;
@@ -106,8 +105,7 @@ final class CommitSampler {
     private Optional<ArchivedCommit> findLastCommit(
             Repository repository, BackupCatalog catalog, WalRange range, List<String> errors, List<String> unread)
             throws InterruptedException {
-        LongFunction<String> names =
-                number -> Timeline.segmentName(range.timeline(), number, catalog.segmentSize());
+        LongFunction<String> names = number -> Timeline.segmentName(range.timeline(), number, catalog.segmentSize());
         Optional<ArchivedCommit> found = Optional.empty();
         try (ArchivedWal wal = open(repository, catalog)) {
             long count = range.lastSegment() - range.firstSegment() + 1;

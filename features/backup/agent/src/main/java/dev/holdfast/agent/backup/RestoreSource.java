@@ -2,12 +2,12 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.ClusterHistory;
 import dev.holdfast.model.recovery.RecoveryPlan;
 import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.recovery.RepositoryChoice;
-import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.recovery.UnrecoverableTargetException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.backup.RepositoryListing.State;
+import dev.holdfast.model.backup.BackupEngine;
+import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupCatalog;
-import dev.holdfast.model.backup.BackupEngine;
-import dev.holdfast.model.backup.BackupRepository;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,10 +4,10 @@ import dev.holdfast.agent.backup.storage.DamagedBackupException;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupDefect;
 import dev.holdfast.model.recovery.RecoveryTarget;
-import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -31,11 +31,9 @@ final class VerificationMarks {
     /** Returns the position of the backup's recorded failure if a verification stopped before it, and so cannot clear it. */
     static Optional<Lsn> findUnreachedFailure(Backup backup, RecoveryTarget target, Optional<Lsn> reached) {
         if (target.replaysAllWal() && target.timeline().isEmpty()) {
-return Optional.empty();
-}
-return backup.defect()
-                .flatMap(BackupDefect::position)
-                .filter(reached.orElse(Lsn.ZERO)::isBefore);
+            return Optional.empty();
+        }
+        return backup.defect().flatMap(BackupDefect::position).filter(reached.orElse(Lsn.ZERO)::isBefore);
     }
 
     /** Marks the backup as verified, and returns further reasons for the verification to fail. */

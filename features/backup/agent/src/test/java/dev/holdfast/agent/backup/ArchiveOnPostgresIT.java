@@ -1,11 +1,9 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.AgentUnderTest;
-import dev.holdfast.agent.TestPostgresBinaries;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agent.AgentUnderTest;
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;

@@ -1,14 +1,13 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.TestPostgresBinaries;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.backup.BackupAgentApi;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupEngine;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,26 +1,25 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.TestPostgresBinaries;
-
 import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.api.agent.CommandAction;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
-import dev.holdfast.model.recovery.Backup;
-import dev.holdfast.model.recovery.BackupCatalog;
-import dev.holdfast.model.recovery.BackupDefect;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.BackupCatalog;
+import dev.holdfast.model.recovery.BackupDefect;
 import dev.holdfast.model.recovery.RecoveryPlanner;
 import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.recovery.VerificationReport;
-import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.testing.FreePort;
 import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;

@@ -1,23 +1,22 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.AgentUnderTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agent.AgentUnderTest;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupAgentApi;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.backup.BackupEngine;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;
 import java.nio.file.Path;

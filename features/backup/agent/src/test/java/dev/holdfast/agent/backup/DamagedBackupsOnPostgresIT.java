@@ -1,27 +1,26 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.TestPostgresBinaries;
-
 import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupRetention;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.BackupIntegrity;
-import dev.holdfast.model.backup.BackupRetention;
-import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.recovery.ClusterHistory;
 import dev.holdfast.model.recovery.RecoveryPlanner;
 import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.recovery.RecoveryWindow;
-import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.recovery.WalRange;
-import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;
 import java.io.RandomAccessFile;

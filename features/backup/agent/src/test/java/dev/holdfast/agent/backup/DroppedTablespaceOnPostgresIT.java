@@ -1,18 +1,17 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.TestPostgresBinaries;
-
 import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.api.agent.CommandAction;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
-import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.RecoveryPlanner;
 import dev.holdfast.model.recovery.RecoveryWindow;
 import dev.holdfast.model.replication.SyncQuorum;

@@ -1,12 +1,11 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.TestPostgresBinaries;
-
 import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.testing.AzuriteServer;
 import dev.holdfast.testing.OptionalTools;

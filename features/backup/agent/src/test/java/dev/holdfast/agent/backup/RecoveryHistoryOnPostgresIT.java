@@ -1,28 +1,27 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.AgentUnderTest;
-import dev.holdfast.agent.TestPostgresBinaries;
-
 import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agent.AgentUnderTest;
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.backup.ArchiveStatus;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.recovery.BackupCatalog;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.recovery.ClusterHistory;
 import dev.holdfast.model.backup.PgBackRestOptions;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
+import dev.holdfast.model.recovery.BackupCatalog;
+import dev.holdfast.model.recovery.ClusterHistory;
 import dev.holdfast.model.recovery.RecoveryPlanner;
 import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.recovery.RecoveryWindow;
-import dev.holdfast.model.postgres.Timeline;
-import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.testing.OptionalTools;
 import java.io.IOException;

@@ -1,18 +1,16 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.AgentUnderTest;
-import dev.holdfast.agent.TestPostgresBinaries;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agent.AgentUnderTest;
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.postgres.config.DeclaredParameters.StoredParameters;
 import dev.holdfast.api.agent.CommandAction;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.json.LaterVersion;
 import dev.holdfast.api.version.Version;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.replication.FencingToken;

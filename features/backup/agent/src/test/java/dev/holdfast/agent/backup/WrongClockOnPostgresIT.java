@@ -1,24 +1,23 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.TestPostgresBinaries;
-
 import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agent.TestPostgresBinaries;
 import dev.holdfast.api.agent.ClockApi;
 import dev.holdfast.api.agent.CommandAction;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
-import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.ClockSkewPeriod;
-import dev.holdfast.model.recovery.RecoveryPlanner;
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeProblem;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.RecoveryPlanner;
+import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.testing.OptionalTools;
 import dev.holdfast.testing.ShiftedClock;

@@ -1,7 +1,6 @@
 package dev.holdfast.api.backup;
 
 import dev.holdfast.model.backup.BackupLocation;
-
 import dev.holdfast.model.recovery.BackupCatalog;
 import java.util.List;
 import java.util.UUID;

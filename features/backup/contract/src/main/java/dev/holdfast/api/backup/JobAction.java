@@ -1,15 +1,14 @@
 package dev.holdfast.api.backup;
 
-import dev.holdfast.model.backup.BackupLocation;
-
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.ClockSkewPeriod;
-import dev.holdfast.model.recovery.ClusterHistory;
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.recovery.ClusterHistory;
+import dev.holdfast.model.recovery.RecoveryTarget;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;

@@ -1,7 +1,6 @@
 package dev.holdfast.api.backup;
 
 import dev.holdfast.model.backup.BackupLocation;
-
 import dev.holdfast.model.id.NodeId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;

@@ -1,13 +1,11 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
-import dev.holdfast.model.backup.BackupType;
-
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,14 +1,12 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -241,6 +239,4 @@ public record BackupCatalog(
     String segmentName(Timeline timeline, long segment) {
         return Timeline.segmentName(timeline.ownerOf(segment, segmentSize), segment, segmentSize);
     }
-
-    
 }

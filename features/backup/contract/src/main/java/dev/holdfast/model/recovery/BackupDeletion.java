@@ -1,8 +1,7 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -87,8 +86,10 @@ public final class BackupDeletion {
                 .orElse(Lsn.ZERO);
         Optional<RecoveryPlan> best = plans(catalog, history, remaining)
                 .reduce((earlier, later) -> later.lastSegment() >= earlier.lastSegment() ? later : earlier);
-        if (includesUnreadable(catalog, labels)) { return best; }
-return deleted.isEmpty() ? Optional.empty() : best.map(plan -> plan.endingAt(end));
+        if (includesUnreadable(catalog, labels)) {
+            return best;
+        }
+        return deleted.isEmpty() ? Optional.empty() : best.map(plan -> plan.endingAt(end));
     }
 
     /** An unreadable backup is not restored, but it may be intact, and how far it reaches is unknown. */

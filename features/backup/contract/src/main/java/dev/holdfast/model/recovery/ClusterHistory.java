@@ -1,7 +1,6 @@
 package dev.holdfast.model.recovery;
 
 import dev.holdfast.model.postgres.Timeline;
-
 import jakarta.validation.constraints.NotEmpty;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,7 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.LongStream;

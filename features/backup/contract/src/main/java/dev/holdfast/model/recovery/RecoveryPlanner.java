@@ -1,9 +1,8 @@
 package dev.holdfast.model.recovery;
 
 import dev.holdfast.model.backup.BackupSettings;
-import dev.holdfast.model.postgres.Timeline;
-
 import dev.holdfast.model.postgres.ClockSkew;
+import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -149,9 +148,9 @@ public final class RecoveryPlanner {
     /** Returns the timeline that the cluster is on, or empty if that is ambiguous. */
     public Optional<Integer> currentTimeline() {
         if (timelines.findAmbiguity(true).isPresent()) {
-return Optional.empty();
-}
-return Optional.of(timelines.current().id());
+            return Optional.empty();
+        }
+        return Optional.of(timelines.current().id());
     }
 
     /** Describes the archived timelines that are not the cluster's, and those of its own that cannot be followed. */
@@ -375,8 +374,7 @@ return Optional.of(timelines.current().id());
     private String describeSegment(String name) {
         return name + " "
                 + catalog.unusable().stream()
-                        .filter(each -> Timeline.segmentName(
-                                        each.timeline(), each.segment(), catalog.segmentSize())
+                        .filter(each -> Timeline.segmentName(each.timeline(), each.segment(), catalog.segmentSize())
                                 .equals(name))
                         .map(UnusableSegment::reason)
                         .findFirst()

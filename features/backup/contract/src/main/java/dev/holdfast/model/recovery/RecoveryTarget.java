@@ -1,7 +1,6 @@
 package dev.holdfast.model.recovery;
 
 import dev.holdfast.model.backup.RepositoryName;
-
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;

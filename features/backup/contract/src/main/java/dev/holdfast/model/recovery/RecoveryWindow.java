@@ -1,7 +1,6 @@
 package dev.holdfast.model.recovery;
 
 import dev.holdfast.model.backup.ClockSkewPeriod;
-
 import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package dev.holdfast.model.recovery;
 
 import dev.holdfast.model.backup.RepositoryName;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,6 @@ import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.postgres.Timeline;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -178,9 +177,9 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
 
     private static Optional<Backup> verifiedWithWal(BackupCatalog catalog, Timeline history, BackupSettings settings) {
         if (settings.schedule().verification().isEmpty()) {
-return Optional.empty();
-}
-return lastVerified(catalog, history);
+            return Optional.empty();
+        }
+        return lastVerified(catalog, history);
     }
 
     private static void keepAdopted(BackupCatalog catalog, List<Backup> kept, List<WalSpan> wal) {

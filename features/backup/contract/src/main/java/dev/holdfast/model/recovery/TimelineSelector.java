@@ -1,8 +1,7 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -93,8 +92,14 @@ final class TimelineSelector {
     /** Returns why the timeline cannot be chosen without the operator, or empty if it can. */
     Optional<String> findAmbiguity(boolean primaryIsRunning) {
         Optional<String> problem = otherDatabase.or(this::findReusedId);
-if (problem.isPresent() || (known.isPresent() && primaryIsRunning)) { return problem; }
-return rivals().findFirst().map(id -> "The repository does not show whether the cluster continued on timeline %d or %d.".formatted(Math.min(id, current().id()), Math.max(id, current().id())));
+        if (problem.isPresent() || (known.isPresent() && primaryIsRunning)) {
+            return problem;
+        }
+        return rivals().findFirst()
+                .map(id -> "The repository does not show whether the cluster continued on timeline %d or %d."
+                        .formatted(
+                                Math.min(id, current().id()),
+                                Math.max(id, current().id())));
     }
 
     /** Returns the last timeline of each history that can be the cluster's, in the order of their IDs. */

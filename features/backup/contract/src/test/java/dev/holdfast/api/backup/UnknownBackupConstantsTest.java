@@ -12,11 +12,16 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Pins what a constant of a later version is read as. */
 class UnknownBackupConstantsTest {
 
-    static final List<Enum<?>> FALLBACKS = List.of(JobStatus.State.RUNNING, RepositoryListing.State.IN_PROGRESS, BackupIntegrity.CORRUPT, BackupDefect.Kind.FAILED_VERIFICATION);
+    static final List<Enum<?>> FALLBACKS = List.of(
+            JobStatus.State.RUNNING,
+            RepositoryListing.State.IN_PROGRESS,
+            BackupIntegrity.CORRUPT,
+            BackupDefect.Kind.FAILED_VERIFICATION);
 
     @ParameterizedTest
     @FieldSource("FALLBACKS")
     void fallsBackInReports(Enum<?> fallback) {
-        assertThat(HoldfastJson.tolerantMapper().readValue("\"LATER\"", fallback.getDeclaringClass())).isEqualTo(fallback);
+        assertThat(HoldfastJson.tolerantMapper().readValue("\"LATER\"", fallback.getDeclaringClass()))
+                .isEqualTo(fallback);
     }
 }

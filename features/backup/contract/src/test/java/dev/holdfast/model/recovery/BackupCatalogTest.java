@@ -1,11 +1,10 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import static dev.holdfast.model.recovery.Catalogs.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

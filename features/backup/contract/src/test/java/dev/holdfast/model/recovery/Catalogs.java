@@ -1,9 +1,8 @@
 package dev.holdfast.model.recovery;
 
 import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.postgres.Timeline;
-
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

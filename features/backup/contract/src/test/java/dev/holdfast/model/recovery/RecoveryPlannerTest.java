@@ -1,7 +1,5 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import static dev.holdfast.model.recovery.Catalogs.backup;
 import static dev.holdfast.model.recovery.Catalogs.minute;
 import static dev.holdfast.model.recovery.Catalogs.planner;
@@ -12,6 +10,7 @@ import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

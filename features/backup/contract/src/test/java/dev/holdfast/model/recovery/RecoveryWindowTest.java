@@ -1,9 +1,8 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.backup.ClockSkewPeriod;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Duration;

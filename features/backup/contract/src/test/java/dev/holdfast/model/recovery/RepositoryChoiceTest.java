@@ -1,13 +1,12 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.backup.RepositoryName;
-
-import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static dev.holdfast.model.backup.RepositoryName.FIRST;
 import static dev.holdfast.model.backup.RepositoryName.SECOND;
+import static dev.holdfast.model.recovery.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.model.backup.RepositoryName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,13 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.backup.BackupSettings;
-import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.postgres.Timeline;
-
 import static dev.holdfast.model.recovery.Catalogs.minute;
 import static dev.holdfast.model.recovery.Catalogs.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

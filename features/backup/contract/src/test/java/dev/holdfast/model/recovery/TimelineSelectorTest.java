@@ -1,7 +1,5 @@
 package dev.holdfast.model.recovery;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import static dev.holdfast.model.recovery.Catalogs.backup;
 import static dev.holdfast.model.recovery.Catalogs.catalog;
 import static dev.holdfast.model.recovery.Catalogs.minute;
@@ -14,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdfast.model.postgres.Timeline;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.recovery.Backup;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;

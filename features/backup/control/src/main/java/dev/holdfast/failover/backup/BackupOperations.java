@@ -1,21 +1,21 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.recovery.ClusterHistory;
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.backup.RepositoryName;
-import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Timeline;
+import dev.holdfast.model.recovery.ClusterHistory;
+import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;

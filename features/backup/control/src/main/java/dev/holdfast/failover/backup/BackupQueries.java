@@ -1,7 +1,6 @@
 package dev.holdfast.failover.backup;
 
 import dev.holdfast.api.backup.ArchiveStatus;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
@@ -9,15 +8,16 @@ import dev.holdfast.failover.backup.BackupStatus.RepositoryStatus;
 import dev.holdfast.failover.clock.ClockHistory;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
-import dev.holdfast.model.recovery.BackupCatalog;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.ClockSkewPeriod;
-import dev.holdfast.model.recovery.ClusterHistory;
-import dev.holdfast.model.recovery.RecoveryPlan;
-import dev.holdfast.model.recovery.RecoveryPlanner;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.postgres.ClockSkew;
+import dev.holdfast.model.recovery.BackupCatalog;
+import dev.holdfast.model.recovery.ClusterHistory;
+import dev.holdfast.model.recovery.RecoveryPlan;
+import dev.holdfast.model.recovery.RecoveryPlanner;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.Operations;
@@ -197,9 +197,11 @@ public final class BackupQueries {
                         .flatMap(window -> window.correctedFor(stored.clockSkews()).stream())
                         .flatMap(window -> window.endingBy(now).stream())
                         .toList(),
-                planner.currentTimeline().isPresent() ? planner.furthestPlan()
-                        .map(plan -> archivedUntil(plan, isWalReadable, stored.cluster()))
-                        .map(until -> until.isAfter(now.plus(ClockSkew.TOLERANCE)) ? now : until) : Optional.empty(),
+                planner.currentTimeline().isPresent()
+                        ? planner.furthestPlan()
+                                .map(plan -> archivedUntil(plan, isWalReadable, stored.cluster()))
+                                .map(until -> until.isAfter(now.plus(ClockSkew.TOLERANCE)) ? now : until)
+                        : Optional.empty(),
                 stored.state().lastVerificationOf(stored.repository()),
                 problems);
     }
@@ -265,9 +267,9 @@ public final class BackupQueries {
     /** Only the primary can show that there has been no commit since the last archived one. */
     private Instant archivedUntil(RecoveryPlan plan, boolean isWalReadable, ClusterSnapshot cluster) {
         if (!isWalReadable) {
-return plan.archivedUntil();
-}
-return BackupOperations.primaryNode(cluster)
+            return plan.archivedUntil();
+        }
+        return BackupOperations.primaryNode(cluster)
                 .flatMap(primary -> jobs.completeUntil(primary, plan.endLsn()))
                 .filter(plan.archivedUntil()::isBefore)
                 .orElse(plan.archivedUntil());

@@ -1,14 +1,14 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.failover.job.JobClient;
-import dev.holdfast.model.recovery.RecoveryTarget;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.RepositoryName;
-import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.recovery.RecoveryTarget;
+import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.PostgresClusterSpec;
@@ -147,7 +147,10 @@ final class BackupRules implements OperationRules<StepCall> {
                         () -> location.isPresent()
                                 ? call.apply(cluster.orElseThrow(), location.get())
                                 : PolledStep.failed("The cluster or its repository was removed."))
-                .withCompensation(step.state() != StepState.SUCCEEDED ? Optional.of(BackupOperations.step(CANCEL, Optional.empty())) : Optional.empty());
+                .withCompensation(
+                        step.state() != StepState.SUCCEEDED
+                                ? Optional.of(BackupOperations.step(CANCEL, Optional.empty()))
+                                : Optional.empty());
     }
 
     private Optional<StepResult> verify(OperationStep step, ClusterSnapshot snapshot, BackupLocation location) {
@@ -167,11 +170,12 @@ final class BackupRules implements OperationRules<StepCall> {
                 BackupOperations.history(snapshot));
         JobStatus status = jobs.run(node.get(), jobId(step), location, action, JOB_TIMEOUT);
         if (status.state() != JobStatus.State.CANCELED) {
-status.verification()
-                .map(report ->
-                        target.replaysAllWal() && target.timeline().isEmpty() ? addIdleTime(report, snapshot) : report)
-                .ifPresent(report -> store.change(change -> storeReport(change, report, status.detail())));
-}
+            status.verification()
+                    .map(report -> target.replaysAllWal() && target.timeline().isEmpty()
+                            ? addIdleTime(report, snapshot)
+                            : report)
+                    .ifPresent(report -> store.change(change -> storeReport(change, report, status.detail())));
+        }
         return JobClient.toResult(node.get(), status);
     }
 

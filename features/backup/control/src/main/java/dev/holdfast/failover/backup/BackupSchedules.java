@@ -3,10 +3,10 @@ package dev.holdfast.failover.backup;
 import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.operation.CronSchedules;
@@ -46,7 +46,10 @@ final class BackupSchedules implements Supplier<Map<String, OperationScheduler.S
     private static Map<String, OperationScheduler.Schedule> derive(ClusterState state) {
         Map<String, OperationScheduler.Schedule> schedules = new HashMap<>();
         for (ClusterSnapshot snapshot : state.clusters().values()) {
-            if (!snapshot.hibernates()) { BackupOperations.location(snapshot.cluster()).ifPresent(declared -> declared.all().forEach(location -> add(location, schedules))); }
+            if (!snapshot.hibernates()) {
+                BackupOperations.location(snapshot.cluster())
+                        .ifPresent(declared -> declared.all().forEach(location -> add(location, schedules)));
+            }
         }
         return Map.copyOf(schedules);
     }

@@ -2,10 +2,10 @@ package dev.holdfast.failover.backup;
 
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
-import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.platform.operation.CronSchedules;
 import dev.holdfast.platform.signal.SignalSource;
 import java.time.Duration;

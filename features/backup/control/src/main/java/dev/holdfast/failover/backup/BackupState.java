@@ -1,9 +1,9 @@
 package dev.holdfast.failover.backup;
 
 import dev.holdfast.model.backup.RepositoryName;
-import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
 import io.soabase.recordbuilder.core.RecordBuilder;

@@ -1,12 +1,12 @@
 package dev.holdfast.failover.backup;
 
 import dev.holdfast.failover.job.JobClient;
-import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.backup.ClockSkewPeriod;
-import dev.holdfast.model.recovery.RecoveryWindow;
 import dev.holdfast.model.backup.RepositoryName;
-import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.RecoveryWindow;
+import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.platform.store.operation.OperationId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;

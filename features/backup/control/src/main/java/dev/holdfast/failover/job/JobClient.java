@@ -2,13 +2,13 @@ package dev.holdfast.failover.job;
 
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.backup.BackupAgentApi;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.topology.Node;

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.recovery.ClusterHistory;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;

@@ -1,7 +1,5 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.failover.primary.api.DataReplacement;
-
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
@@ -14,13 +12,7 @@ import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
-import dev.holdfast.failover.primary.PrimaryDecisionInput;
-import dev.holdfast.failover.primary.PrimaryJournal;
-import dev.holdfast.failover.promotion.BootstrapDecision;
-import dev.holdfast.failover.promotion.CutoverPlanner;
-import dev.holdfast.failover.promotion.FailoverDecider;
-import dev.holdfast.failover.promotion.FailoverDecision;
-import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.primary.api.DataReplacement;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -152,8 +144,7 @@ final class RestoreCutover {
                     .map(token -> sendRestore(node, job, token))
                     .orElseGet(() -> PolledStep.failed("The cluster was declared again during the restore."));
         }
-        FencingToken token =
-                DataReplacement.bootstrapToken(survey.toDecisionReports(reports()));
+        FencingToken token = DataReplacement.bootstrapToken(survey.toDecisionReports(reports()));
         // Read after the reports: with the token of a bootstrapped cluster, the command would reset the node's role.
         Optional<ClusterPrimary> bootstrapped =
                 store.read(view -> view.primary(cluster.cluster().id()));
@@ -173,8 +164,7 @@ final class RestoreCutover {
         // Clients of the old data reconnect at once. A new cluster gets its quorum from the bootstrap, which could not
         // restart a server that waits for standbys.
         SyncQuorum quorum = parameters.inPlace()
-                ? store.read(
-                        view -> DataReplacement.initialQuorum(view, cluster, node.id()))
+                ? store.read(view -> DataReplacement.initialQuorum(view, cluster, node.id()))
                 : SyncQuorum.NONE;
         CommandResponse response = send(node, token, new CommandAction.Restore(job, serverParameters, quorum));
         return switch (response.outcome()) {

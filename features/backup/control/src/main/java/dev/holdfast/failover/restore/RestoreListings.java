@@ -1,15 +1,15 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.ClusterHistory;
 import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.recovery.RepositoryChoice;
-import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.recovery.UnrecoverableTargetException;
 import dev.holdfast.model.topology.Node;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;

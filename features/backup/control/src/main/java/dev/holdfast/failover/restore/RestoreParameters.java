@@ -1,8 +1,8 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.recovery.RecoveryTarget;
 
 /**
  * The stored parameters of a restore.

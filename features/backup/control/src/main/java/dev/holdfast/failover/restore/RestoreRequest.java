@@ -2,9 +2,9 @@ package dev.holdfast.failover.restore;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.recovery.RecoveryTarget;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.Optional;

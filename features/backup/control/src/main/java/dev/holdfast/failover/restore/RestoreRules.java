@@ -2,13 +2,13 @@ package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.PostgresState;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.clock.ClockHistory;
 import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.ClockSkewPeriod;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
@@ -71,7 +71,11 @@ final class RestoreRules implements OperationRules<StepCall> {
                 view.clusterSnapshot(id).filter(found -> found.cluster().spec().hasAgents());
         this.source = id.equals(parameters.source()) ? cluster : view.clusterSnapshot(parameters.source());
         this.sourceLocation = BackupOperations.sourceLocation(view, id, parameters.source());
-        this.clockSkews = parameters.target().time().map(ClockHistory.of(view, parameters.source())::affecting).orElse(List.of());
+        this.clockSkews = parameters
+                .target()
+                .time()
+                .map(ClockHistory.of(view, parameters.source())::affecting)
+                .orElse(List.of());
     }
 
     @Override
@@ -116,7 +120,8 @@ final class RestoreRules implements OperationRules<StepCall> {
                                 "Suspending automatic failover.",
                                 CUTOVER_TIMEOUT,
                                 _ -> cutover().suspend())
-                        .withCompensation(parameters.resumable() && !hasInstallStarted() ? undo(RESUME) : Optional.empty());
+                        .withCompensation(
+                                parameters.resumable() && !hasInstallStarted() ? undo(RESUME) : Optional.empty());
             case RestoreOperations.FENCE ->
                 onNode(
                                 step,
@@ -201,8 +206,9 @@ final class RestoreRules implements OperationRules<StepCall> {
 
     /** Makes everything up to now recoverable. A restore must also work without this, when the primary is lost. */
     private PolledStep archiveWal(OperationStep step, Optional<ClusterSnapshot> owner) {
-        Optional<RepositoryName> repository =
-                step.kind().equals(RestoreOperations.ARCHIVE_WAL) ? parameters.target().repository() : Optional.empty();
+        Optional<RepositoryName> repository = step.kind().equals(RestoreOperations.ARCHIVE_WAL)
+                ? parameters.target().repository()
+                : Optional.empty();
         Optional<BackupLocation> location = owner.map(ClusterSnapshot::cluster)
                 .flatMap(BackupOperations::location)
                 .flatMap(declared -> declared.select(repository));
@@ -284,10 +290,9 @@ final class RestoreRules implements OperationRules<StepCall> {
     /** The restoring agent reads the system identifier of its own cluster itself. */
     private Optional<String> otherSourceIdentifier() {
         if (source.equals(cluster)) {
-return Optional.empty();
-}
-return source
-                .flatMap(other -> BackupOperations.primaryNode(other)
+            return Optional.empty();
+        }
+        return source.flatMap(other -> BackupOperations.primaryNode(other)
                         .filter(primary -> BackupOperations.isHealthy(other, primary)))
                 .flatMap(this::reportOf)
                 .flatMap(AgentReport::systemIdentifier);

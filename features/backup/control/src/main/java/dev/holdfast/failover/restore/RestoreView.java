@@ -1,11 +1,11 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.failover.job.JobClient;
-import dev.holdfast.model.recovery.Backup;
-import dev.holdfast.model.recovery.RecoveryPlan;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.RecoveryPlan;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.api.OperationView;
 import java.time.Instant;

@@ -3,7 +3,6 @@ package dev.holdfast.failover.restore;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.backup.ArchiveStatus;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
@@ -14,13 +13,14 @@ import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.clock.ClockHistory;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.ClockSkewPeriod;
-import dev.holdfast.model.recovery.ClusterHistory;
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.recovery.ClusterHistory;
+import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.access.ChecksClusterAccess;
@@ -172,8 +172,13 @@ class RestoresController {
         requireAgents(request.pauses() ? List.of(input.node()) : input.nodes());
         Optional<AgentReport> source = input.sourcePrimary().flatMap(this::reportOf);
         Map<RepositoryName, ArchiveStatus> archives = new EnumMap<>(RepositoryName.class);
-        if (source.isPresent()) { Node primary = input.sourcePrimary().orElseThrow();
-input.location().candidates().forEach(location -> archiveStatus(primary, request.sourceCluster(), location.name()).ifPresent(status -> archives.put(location.name(), status))); }
+        if (source.isPresent()) {
+            Node primary = input.sourcePrimary().orElseThrow();
+            input.location()
+                    .candidates()
+                    .forEach(location -> archiveStatus(primary, request.sourceCluster(), location.name())
+                            .ifPresent(status -> archives.put(location.name(), status)));
+        }
         if (archives.values().stream()
                 .anyMatch(status -> status.hasTablespaces().orElse(false))) {
             rejectTablespaces(request, dryRun);

@@ -10,15 +10,15 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
-import dev.holdfast.model.recovery.Backup;
-import dev.holdfast.model.recovery.BackupDefect;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.BackupDefect;
 import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.declaration.AppliedBackups;
@@ -106,7 +106,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
 
         assertThat(backup.state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(backup.outcome()).contains("Took backup B1. Finished ApplyRetention.");
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class)).hasSize(1);
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class))
+                .hasSize(1);
         backupStatus()
                 .andExpect(jsonPath("$.repository").value("/backups"))
                 .andExpect(jsonPath("$.archiving").value(true))
@@ -181,7 +182,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
 
         assertThat(finish(id).state()).isEqualTo(OperationState.CANCELLED);
         assertThat(FakeBackupAgent.of(agent("a")).runningJobs()).isEmpty();
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class)).isEmpty();
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class))
+                .isEmpty();
     }
 
     @Test
@@ -193,7 +195,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
         repository().held.clear();
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class)).hasSize(1);
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class))
+                .hasSize(1);
     }
 
     @Test
@@ -229,8 +232,10 @@ class BackupsApiTest extends RecoveryApiTestBase {
         fastForwardUntil(() -> operation(id).state().isFinal());
 
         assertThat(operation(id).state()).isEqualTo(OperationState.FAILED);
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class)).hasSize(3);
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class)).isEmpty();
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class))
+                .hasSize(3);
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class))
+                .isEmpty();
         backupStatus().andExpect(jsonPath("$.problems", hasItem(containsString("No space left on device"))));
     }
 
@@ -244,8 +249,10 @@ class BackupsApiTest extends RecoveryApiTestBase {
         fastForwardUntil(() -> operation(id).state().isFinal());
 
         assertThat(operation(id).state()).isEqualTo(OperationState.FAILED);
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class)).hasSize(1);
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class)).isEmpty();
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.TakeBackup.class))
+                .hasSize(1);
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class))
+                .isEmpty();
         backupStatus()
                 .andExpect(jsonPath("$.backups[1].integrity").value("CORRUPT"))
                 .andExpect(jsonPath("$.problems", hasItem(containsString("Repair the database"))));
@@ -341,8 +348,10 @@ class BackupsApiTest extends RecoveryApiTestBase {
         backupReconciler.runOnce();
 
         assertThat(agents())
-                .allMatch(agent -> FakeBackupAgent.of(agent).archive.equals(
-                        Optional.of(new BackupLocation(db, BACKUPS).all().getFirst())));
+                .allMatch(agent -> FakeBackupAgent.of(agent)
+                        .archive
+                        .equals(Optional.of(
+                                new BackupLocation(db, BACKUPS).all().getFirst())));
         assertThat(operationsOfType(BackupOperations.BACKUP)).hasSize(1);
         assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED", "BACKUPS_RUNNING");
         Backup first = repository().backups.getFirst();

@@ -1,44 +1,30 @@
 package dev.holdfast.failover.backup;
 
-import org.springframework.context.annotation.Configuration;
-
-import org.springframework.context.annotation.Profile;
-
-import org.springframework.context.annotation.Primary;
-
-import org.springframework.context.annotation.Bean;
-
-import dev.holdfast.failover.primary.FailoverApiTestBase;
-
-import dev.holdfast.model.id.NodeId;
-
-import dev.holdfast.failover.job.JobClient;
-
-import java.util.Objects;
-
-import dev.holdfast.failover.primary.FakeAgent;
-
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupAgentApi;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.CommitHorizon;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.backup.PreviewStatus;
 import dev.holdfast.api.backup.RepositoryListing;
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.failover.primary.FailoverApiTestBase;
+import dev.holdfast.failover.primary.FakeAgent;
+import dev.holdfast.model.backup.BackupLocation;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RepositoryName;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.recovery.ArchivedCommit;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.BackupDefect;
 import dev.holdfast.model.recovery.BackupIntegrity;
-import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.recovery.TablespaceUse;
-import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.model.recovery.WalRange;
-import dev.holdfast.model.postgres.Lsn;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,12 +33,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Profile;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
 
@@ -148,24 +139,24 @@ public final class FakeBackupAgent implements BackupAgentApi {
     }
 
     /** Lets the service call these fakes. */
-@Configuration(proxyBeanMethods = false)
-@Profile(FailoverApiTestBase.PROFILE)
-static class Wiring {
+    @Configuration(proxyBeanMethods = false)
+    @Profile(FailoverApiTestBase.PROFILE)
+    static class Wiring {
 
-@Bean
-@Primary
-JobClient fakeJobClient() {
-return new JobClient(address -> of(FailoverApiTestBase.CLUSTERS.agent(new NodeId(address.endpoint().host()))));
-}
-}
+        @Bean
+        @Primary
+        JobClient fakeJobClient() {
+            return new JobClient(address -> of(FailoverApiTestBase.CLUSTERS.agent(
+                    new NodeId(address.endpoint().host()))));
+        }
+    }
 
-private static final Map<FakeAgent, FakeBackupAgent> INSTANCES = new HashMap<>();
+    private static final Map<FakeAgent, FakeBackupAgent> INSTANCES = new HashMap<>();
 
-private final FakeAgent agent;
+    private final FakeAgent agent;
     private final Map<UUID, JobStatus> statuses = new HashMap<>();
     private final Map<UUID, JobRequest> requests = new LinkedHashMap<>();
     public final Repository repository;
-    
 
     /** The staged jobs whose data is served. */
     public final Set<UUID> previews = ConcurrentHashMap.newKeySet();
@@ -173,16 +164,18 @@ private final FakeAgent agent;
     volatile Optional<BackupLocation> archive = Optional.empty();
 
     private FakeBackupAgent(FakeAgent agent, Repository repository) {
-this.agent = agent; this.repository = repository; }
+        this.agent = agent;
+        this.repository = repository;
+    }
 
-/** Returns the backup API of an agent. All agents of a cluster share a repository. */
-public static synchronized FakeBackupAgent of(FakeAgent agent) {
-if (!INSTANCES.containsKey(agent)) {
-Repository repository = new Repository(agent.clock);
-agent.peers().forEach(peer -> INSTANCES.put(peer, new FakeBackupAgent(peer, repository)));
-}
-return Objects.requireNonNull(INSTANCES.get(agent));
-}
+    /** Returns the backup API of an agent. All agents of a cluster share a repository. */
+    public static synchronized FakeBackupAgent of(FakeAgent agent) {
+        if (!INSTANCES.containsKey(agent)) {
+            Repository repository = new Repository(agent.clock);
+            agent.peers().forEach(peer -> INSTANCES.put(peer, new FakeBackupAgent(peer, repository)));
+        }
+        return Objects.requireNonNull(INSTANCES.get(agent));
+    }
 
     /** Returns the request of each distinct job of this type, oldest first. */
     public synchronized List<JobRequest> jobs(Class<? extends JobAction> type) {

@@ -1,7 +1,5 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.failover.primary.FakeAgent;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -9,11 +7,12 @@ import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.ReportUpdate;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.LaterVersion;
 import dev.holdfast.api.version.Version;
+import dev.holdfast.failover.primary.FakeAgent;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.network.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,11 +75,14 @@ final class LaterAgentServer implements AutoCloseable {
             case "archive" -> FakeBackupAgent.of(agent).configureArchive(STRICT.readValue(body, BackupLocation.class));
             case "listing" -> FakeBackupAgent.of(agent).listing(STRICT.readValue(body, BackupLocation.class));
             case "commit-horizon" ->
-                FakeBackupAgent.of(agent).commitHorizon(exchange.getRequestURI().getQuery().substring("lsn=".length()));
+                FakeBackupAgent.of(agent)
+                        .commitHorizon(exchange.getRequestURI().getQuery().substring("lsn=".length()));
             case "jobs" -> FakeBackupAgent.of(agent).runningJobs();
             default ->
-                FakeBackupAgent.of(agent).runJob(
-                        UUID.fromString(path.substring("jobs/".length())), STRICT.readValue(body, JobRequest.class));
+                FakeBackupAgent.of(agent)
+                        .runJob(
+                                UUID.fromString(path.substring("jobs/".length())),
+                                STRICT.readValue(body, JobRequest.class));
         };
     }
 

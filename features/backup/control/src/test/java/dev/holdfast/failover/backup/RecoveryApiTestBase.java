@@ -1,14 +1,13 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.failover.primary.FailoverApiTestBase;
-import dev.holdfast.failover.primary.FakeAgent;
-import dev.holdfast.failover.primary.FakeClusters;
-
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.failover.primary.FailoverApiTestBase;
+import dev.holdfast.failover.primary.FakeAgent;
+import dev.holdfast.failover.primary.FakeClusters;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;

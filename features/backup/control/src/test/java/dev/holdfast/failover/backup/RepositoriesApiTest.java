@@ -55,7 +55,10 @@ class RepositoriesApiTest extends RecoveryApiTestBase {
             skipTime(Duration.ofSeconds(4));
             backupReconciler.wake(db);
             backupReconciler.runOnce();
-            return FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class).size() == 2;
+            return FakeBackupAgent.of(agent("a"))
+                            .jobs(JobAction.ApplyRetention.class)
+                            .size()
+                    == 2;
         });
 
         assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class))

@@ -1,9 +1,5 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.failover.primary.FailoverApiTestBase;
-import dev.holdfast.failover.primary.FakeAgent;
-import dev.holdfast.failover.primary.FakeClusters;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +10,9 @@ import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.json.LaterVersion;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.api.version.ProcessView.ProcessState;
+import dev.holdfast.failover.primary.FailoverApiTestBase;
+import dev.holdfast.failover.primary.FakeAgent;
+import dev.holdfast.failover.primary.FakeClusters;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.health.HealthStatus;
@@ -30,13 +29,13 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.authentication.TokenDirectory;
+import dev.holdfast.platform.postgres.PostgresForTests;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationStep;
-import dev.holdfast.platform.postgres.PostgresForTests;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

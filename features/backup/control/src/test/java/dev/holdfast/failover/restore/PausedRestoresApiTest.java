@@ -1,9 +1,5 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.failover.backup.FakeBackupAgent;
-
-import dev.holdfast.failover.backup.RecoveryApiTestBase;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
@@ -11,6 +7,8 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.failover.backup.FakeBackupAgent;
+import dev.holdfast.failover.backup.RecoveryApiTestBase;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.health.HealthStatus;
@@ -68,7 +66,8 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
         assertThat(primary()).isEqualTo(agent("b").node);
         assertThat(agent("b").restoredBy).isPresent();
         assertThat(FakeBackupAgent.of(agent("b")).previews).isEmpty();
-        assertThat(FakeBackupAgent.of(agent("b")).jobs(JobAction.StageRestore.class)).hasSize(1);
+        assertThat(FakeBackupAgent.of(agent("b")).jobs(JobAction.StageRestore.class))
+                .hasSize(1);
     }
 
     private void assertDiscarded(Operation ended, OperationState state, String outcome) {

@@ -1,9 +1,5 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.failover.primary.FakeAgent;
-import dev.holdfast.failover.backup.FakeBackupAgent;
-import dev.holdfast.failover.backup.RecoveryApiTestBase;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.startsWith;
@@ -16,18 +12,21 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresState;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.backup.BackupOperations;
-import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.failover.backup.FakeBackupAgent;
+import dev.holdfast.failover.backup.RecoveryApiTestBase;
+import dev.holdfast.failover.primary.FakeAgent;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.recovery.TablespaceUse;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.TablespaceUse;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -264,7 +263,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
         assertRestoredOn("b");
         assertThat(CLUSTERS.primary(db).record().primaryState().timeline()).isEqualTo(2);
         assertThat(agent("b").isArchiving()).isTrue();
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ArchiveWal.class)).hasSize(2);
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ArchiveWal.class))
+                .hasSize(2);
         assertThat(events("RESTORE_.*|CLUSTER_RESTORED|NODE_CLONED|FAILOVER_.*"))
                 .containsExactly("RESTORE_CUTOVER_STARTED", "CLUSTER_RESTORED", "NODE_CLONED", "NODE_CLONED");
         assertThat(operation(id).toString() + CLUSTERS.events(db)).doesNotContain("SECRET");
@@ -367,7 +367,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
         Operation backup = finish(accepted(postAs("operate", "/backups", "")));
 
         assertThat(backup.state()).isEqualTo(OperationState.SUCCEEDED);
-        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class)).isEmpty();
+        assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class))
+                .isEmpty();
     }
 
     @Test
@@ -375,7 +376,9 @@ class RestoresApiTest extends RecoveryApiTestBase {
         startCluster();
         repository().held.addAll(List.of(JobAction.ApplyRetention.class, JobAction.StageRestore.class));
         OperationId backup = accepted(postAs("operate", "/backups", ""));
-        runUntil(() -> !FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class).isEmpty());
+        runUntil(() -> !FakeBackupAgent.of(agent("a"))
+                .jobs(JobAction.ApplyRetention.class)
+                .isEmpty());
 
         startAndReach("recover");
 
@@ -390,7 +393,9 @@ class RestoresApiTest extends RecoveryApiTestBase {
         repository().held.addAll(List.of(JobAction.DeleteBackups.class, JobAction.StageRestore.class));
         OperationId deletion =
                 accepted(mvc.perform(withScope("admin", delete("/api/v1/clusters/" + db + "/backups/B1"))));
-        runUntil(() -> !FakeBackupAgent.of(agent("a")).jobs(JobAction.DeleteBackups.class).isEmpty());
+        runUntil(() -> !FakeBackupAgent.of(agent("a"))
+                .jobs(JobAction.DeleteBackups.class)
+                .isEmpty());
 
         startAndReach("recover");
 
@@ -413,7 +418,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
         try {
             finish(accepted(postAs("operate", "/backups", "")));
 
-            assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class)).isEmpty();
+            assertThat(FakeBackupAgent.of(agent("a")).jobs(JobAction.ApplyRetention.class))
+                    .isEmpty();
         } finally {
             cancel(restore);
             finish(restore);
@@ -473,7 +479,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
         assertRestoredOn("b");
-        assertThat(FakeBackupAgent.of(agent("b")).jobs(JobAction.StageRestore.class)).hasSize(1);
+        assertThat(FakeBackupAgent.of(agent("b")).jobs(JobAction.StageRestore.class))
+                .hasSize(1);
         assertThat(events("RESTORE_.*|CLUSTER_RESTORED"))
                 .containsExactly("RESTORE_CUTOVER_STARTED", "CLUSTER_RESTORED");
         assertThat(CLUSTERS.epoch(db)).isEqualTo(3);

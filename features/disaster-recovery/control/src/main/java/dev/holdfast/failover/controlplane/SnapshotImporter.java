@@ -1,9 +1,6 @@
 package dev.holdfast.failover.controlplane;
 
 import dev.holdfast.failover.primary.api.DataReplacement;
-
-import dev.holdfast.failover.primary.PrimaryJournal;
-import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -12,7 +9,6 @@ import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.AdminState;
@@ -155,8 +151,9 @@ final class SnapshotImporter {
             ClusterSpec settings = receiving.get(node.cluster());
             if (settings != null) {
                 // Incarnations restart at 0, and the node may have failed since a hook last synchronized it.
-                Optional<Long> synchronizedIn = settings.synchronization().isEmpty() ? node.synchronizedIn()
-                        .map(_ -> 0L) : Optional.empty();
+                Optional<Long> synchronizedIn = settings.synchronization().isEmpty()
+                        ? node.synchronizedIn().map(_ -> 0L)
+                        : Optional.empty();
                 nodes.add(node.withSynchronizedIn(synchronizedIn).withVersion(Revision.NONE));
             }
         }

@@ -63,8 +63,11 @@ public record ReadinessAssessor(
                 .ifPresent(restore -> checks.add(judge(
                         rules, CheckType.BACKUP_AGE, () -> backups.apply(restore.origin()), (view, status) -> {
                             // A restore uses the second repository if the first is lost.
-                            BackupStatus.RepositoryStatus usable = status.repositories().values().iterator().next();
-if (status.archivedUntil().isEmpty()) { usable = status.secondRepository().orElse(usable); }
+                            BackupStatus.RepositoryStatus usable =
+                                    status.repositories().values().iterator().next();
+                            if (status.archivedUntil().isEmpty()) {
+                                usable = status.secondRepository().orElse(usable);
+                            }
                             return rules.backups(
                                     view.now(), usable.backups(), usable.archivedUntil(), status.problems());
                         })));

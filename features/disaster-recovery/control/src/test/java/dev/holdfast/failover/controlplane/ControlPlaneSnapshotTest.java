@@ -1,10 +1,5 @@
 package dev.holdfast.failover.controlplane;
 
-import dev.holdfast.failover.primary.FailoverApiTestBase;
-import dev.holdfast.failover.primary.FakeAgent;
-import dev.holdfast.failover.primary.FakeClusters;
-import dev.holdfast.failover.primary.FakeWebhookService;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
@@ -19,6 +14,10 @@ import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.model.DrPlan;
+import dev.holdfast.failover.primary.FailoverApiTestBase;
+import dev.holdfast.failover.primary.FakeAgent;
+import dev.holdfast.failover.primary.FakeClusters;
+import dev.holdfast.failover.primary.FakeWebhookService;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.hook.SynchronizationHook;

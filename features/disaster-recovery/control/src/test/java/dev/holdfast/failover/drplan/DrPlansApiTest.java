@@ -1,7 +1,5 @@
 package dev.holdfast.failover.drplan;
 
-import dev.holdfast.failover.primary.FailoverApiTestBase;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.not;
@@ -21,6 +19,7 @@ import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
+import dev.holdfast.failover.primary.FailoverApiTestBase;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.secret.Secret;

@@ -70,6 +70,8 @@ class UpgradeController {
     private boolean isPrimary(ClusterId cluster, NodeId node) {
         AgentRecord record = executor.record();
         record.requireNode(cluster, node);
-        return record.servesAsPrimary() && record.fenced().isEmpty() && engine.localServer().isReady();
+        return record.servesAsPrimary()
+                && record.fenced().isEmpty()
+                && engine.localServer().isReady();
     }
 }

@@ -1,12 +1,9 @@
 package dev.holdfast.agent.upgrade;
 
-import dev.holdfast.agent.backup.CopyCleanup;
-
-import org.springframework.stereotype.Component;
-
 import static dev.holdfast.agent.postgres.UpgradeNames.NAME;
 import static dev.holdfast.agent.postgres.UpgradeNames.SLOT_PREFIX;
 
+import dev.holdfast.agent.backup.CopyCleanup;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.AdminSession;
 import dev.holdfast.agent.postgres.process.IsolatedServer;
@@ -20,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Removes the objects of an upgrade from a server, or from a restored copy of one. */
 final class UpgradeRemoval {
@@ -81,28 +79,27 @@ final class UpgradeRemoval {
     }
 
     /** Removes the objects of an upgrade from a restored copy, which would otherwise reject DDL and perhaps writes. */
-@Component
-static final class FromCopy implements CopyCleanup {
+    @Component
+    static final class FromCopy implements CopyCleanup {
 
-@Override
-public void clean(IsolatedServer copy) throws IOException, PostgresException, InterruptedException {
-        String purpose = "remove the objects of a major upgrade";
-        List<String> databases = copy.querySingleUser(
-                purpose,
-                "SELECT encode(namesend(datname), 'hex') FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND "
-                        + HAS_ROLE);
-        for (String hex : databases) {
-            String database = new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
-            copy.runSingleUser(purpose, database, lines(DROP_SUBSCRIPTION, DROP_PUBLICATION, DROP_GUARDS));
-        }
-        if (!databases.isEmpty()) {
-            copy.runSingleUser(purpose, lines(ReadOnlyDefault.RESET, "DROP ROLE " + NAME));
+        @Override
+        public void clean(IsolatedServer copy) throws IOException, PostgresException, InterruptedException {
+            String purpose = "remove the objects of a major upgrade";
+            List<String> databases = copy.querySingleUser(
+                    purpose,
+                    "SELECT encode(namesend(datname), 'hex') FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND "
+                            + HAS_ROLE);
+            for (String hex : databases) {
+                String database = new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
+                copy.runSingleUser(purpose, database, lines(DROP_SUBSCRIPTION, DROP_PUBLICATION, DROP_GUARDS));
+            }
+            if (!databases.isEmpty()) {
+                copy.runSingleUser(purpose, lines(ReadOnlyDefault.RESET, "DROP ROLE " + NAME));
+            }
         }
     }
 
-    }
-
-private static String lines(String... statements) {
+    private static String lines(String... statements) {
         return Stream.of(statements)
                 .map(statement -> statement.replace('\n', ' '))
                 .collect(Collectors.joining(

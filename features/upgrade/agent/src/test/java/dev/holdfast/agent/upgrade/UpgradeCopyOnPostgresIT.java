@@ -1,13 +1,12 @@
 package dev.holdfast.agent.upgrade;
 
-import dev.holdfast.agent.AgentUnderTest;
-
 import static dev.holdfast.agent.upgrade.UpgradeUnderTest.connect;
 import static dev.holdfast.agent.upgrade.UpgradeUnderTest.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agent.AgentUnderTest;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.upgrade.UpgradeTask;
 import dev.holdfast.api.upgrade.UpgradeTaskStatus;

@@ -1,11 +1,10 @@
 package dev.holdfast.agent.upgrade;
 
-import dev.holdfast.agent.AgentUnderTest;
-
 import static dev.holdfast.agent.upgrade.UpgradeUnderTest.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agent.AgentUnderTest;
 import dev.holdfast.api.upgrade.InventoryRequest;
 import dev.holdfast.api.upgrade.ServerInventory;
 import dev.holdfast.api.upgrade.UpgradeAgentApi;

@@ -1,12 +1,11 @@
 package dev.holdfast.agent.upgrade;
 
-import dev.holdfast.agent.AgentUnderTest;
-
 import static dev.holdfast.agent.upgrade.UpgradeUnderTest.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
+import dev.holdfast.agent.AgentUnderTest;
 import dev.holdfast.api.upgrade.ServerInventory;
 import dev.holdfast.api.upgrade.UpgradeObstacle;
 import dev.holdfast.api.upgrade.UpgradeTask;

@@ -1,10 +1,9 @@
 package dev.holdfast.agent.upgrade;
 
-import dev.holdfast.agent.AgentUnderTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agent.AgentUnderTest;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.upgrade.InventoryRequest;
 import dev.holdfast.api.upgrade.ServerInventory;

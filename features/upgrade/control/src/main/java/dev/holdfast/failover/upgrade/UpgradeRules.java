@@ -71,9 +71,12 @@ final class UpgradeRules implements OperationRules<StepCall> {
                         .withChild(Optional.of(() ->
                                 BackupOperations.backUp(view, upgrade.target(), BackupType.FULL, Optional.empty())))
                         .withMaxAttempts(BACKUP_ATTEMPTS)
-                        .withSkipReason(view.cluster(subscriber)
-                                        .flatMap(BackupOperations::location)
-                                        .isEmpty() ? Optional.of("Cluster " + subscriber + " declares no backups.") : Optional.empty());
+                        .withSkipReason(
+                                view.cluster(subscriber)
+                                                .flatMap(BackupOperations::location)
+                                                .isEmpty()
+                                        ? Optional.of("Cluster " + subscriber + " declares no backups.")
+                                        : Optional.empty());
             case UpgradeSteps.COMPARE -> step(step, "Comparing the data.", () -> steps.compare(step));
             case UpgradeSteps.AWAIT_APPROVAL ->
                 step(step, invitation(), () -> steps.monitor(step)).withRequiresApproval(true);
@@ -93,8 +96,10 @@ final class UpgradeRules implements OperationRules<StepCall> {
                                 step,
                                 "Letting cluster " + subscriber + " follow cluster " + serving + ".",
                                 () -> steps.follow(step))
-                        .withSkipReason(upgrade.attemptOf(step.dependsOn().getFirst())
-                                        .isEmpty() ? Optional.of("Nothing has changed.") : Optional.empty());
+                        .withSkipReason(
+                                upgrade.attemptOf(step.dependsOn().getFirst()).isEmpty()
+                                        ? Optional.of("Nothing has changed.")
+                                        : Optional.empty());
             case UpgradeSteps.CLEAN_UP_SERVING -> cleanUp(step, serving, UpgradeTask.CLEAN_UP);
             // The target of a finished upgrade does not need the source, which may have been shut down.
             case UpgradeSteps.CLEAN_UP_SUBSCRIBER ->

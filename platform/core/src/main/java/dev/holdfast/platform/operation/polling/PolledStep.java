@@ -90,7 +90,9 @@ public record PolledStep(
                         .filter(failure -> failure.duration().compareTo(unreachableLimit) >= 0)
                         .flatMap(failure -> failed("The agent is unreachable: " + failure.message())))
                 .map(this::skipIfOptional)
-                .or(() -> graph.isStopping() && !needed && !step.compensation() ? skipped("Interrupted because the operation is stopping.") : Optional.empty());
+                .or(() -> graph.isStopping() && !needed && !step.compensation()
+                        ? skipped("Interrupted because the operation is stopping.")
+                        : Optional.empty());
     }
 
     @Override

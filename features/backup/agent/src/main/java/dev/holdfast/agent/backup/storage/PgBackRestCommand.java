@@ -1,44 +1,24 @@
 package dev.holdfast.agent.backup.storage;
 
 import dev.holdfast.agent.postgres.EngineSettings;
-import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.process.PostgresClient;
-import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.VisibleText;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.recovery.Backup;
-import dev.holdfast.model.recovery.BackupCatalog;
-import dev.holdfast.model.recovery.BackupDefect;
-import dev.holdfast.model.recovery.BackupIntegrity;
-import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.backup.PgBackRestOptions;
-import dev.holdfast.model.recovery.RetentionPlan;
-import dev.holdfast.model.backup.Shell;
-import dev.holdfast.model.postgres.Timeline;
-import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.backup.BackupLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs pgBackRest on one repository, and turns its errors into exceptions. */
 final class PgBackRestCommand {
 
-private static final Logger log = LoggerFactory.getLogger(PgBackRestCommand.class);
+    private static final Logger log = LoggerFactory.getLogger(PgBackRestCommand.class);
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
     private static final Pattern LINE = Pattern.compile("\n");
 
@@ -63,6 +43,7 @@ private static final Logger log = LoggerFactory.getLogger(PgBackRestCommand.clas
 
     /** The timeout of the job applies instead. */
     static final Duration UNLIMITED = Duration.ofDays(365);
+
     private static final int MAX_ERROR_LENGTH = 1500;
     private static final int MAX_DEFAULT_PROCESSES = 4;
 
@@ -71,14 +52,12 @@ private static final Logger log = LoggerFactory.getLogger(PgBackRestCommand.clas
     private final EngineSettings settings;
     private final PostgresBinaries binaries;
 
-
     PgBackRestCommand(String executable, BackupLocation location, EngineSettings settings, PostgresBinaries binaries) {
         this.executable = executable;
         this.location = location;
         this.settings = settings;
         this.binaries = binaries;
     }
-
 
     void transfer(List<String> prefix, List<String> arguments, String phase, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {

@@ -1,63 +1,25 @@
 package dev.holdfast.agent.backup.storage;
 
-import static dev.holdfast.agent.backup.storage.PgBackRestCommand.UNLIMITED;
-
-import static dev.holdfast.agent.backup.storage.PgBackRestCommand.QUERY_TIMEOUT;
-
-import dev.holdfast.agent.postgres.EngineSettings;
-import dev.holdfast.agent.postgres.Poller;
-import dev.holdfast.agent.postgres.PostgresBinaries;
-import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.config.DataDirectory;
-import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
-import dev.holdfast.api.VisibleText;
-import dev.holdfast.model.backup.BackupLocation;
-import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.BackupDefect;
 import dev.holdfast.model.recovery.BackupIntegrity;
-import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.backup.PgBackRestOptions;
-import dev.holdfast.model.recovery.RetentionPlan;
-import dev.holdfast.model.backup.Shell;
-import dev.holdfast.model.postgres.Timeline;
-import dev.holdfast.model.postgres.Lsn;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the JSON output of {@code pgbackrest info}. */
 final class PgBackRestInfo {
 
-
-
-    private PgBackRestInfo() {
-    }
-
+    private PgBackRestInfo() {}
 
     static JsonNode currentDatabase(JsonNode stanza) {
         return stanza.path("db")
@@ -100,7 +62,6 @@ final class PgBackRestInfo {
                         ? Optional.of(new BackupDefect(BackupDefect.Kind.INVALID_PAGES, "It has invalid pages."))
                         : annotation.apply(Repository.DEFECT).map(Repository::parseDefect));
     }
-
 
     /** The repository does not state the size, but only one size maps each backup's first LSN to its first segment. */
     static long segmentSize(List<JsonNode> backups) {

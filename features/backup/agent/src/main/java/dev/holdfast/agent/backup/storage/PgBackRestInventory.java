@@ -47,9 +47,9 @@ final class PgBackRestInventory {
     /** Returns a text that changes with the size or time of the manifest or its copy; empty without a manifest. */
     Optional<String> manifestVersion(Backup backup) {
         if (!withManifest.contains(backup.label())) {
-return Optional.empty();
-}
-return Optional.ofNullable(manifestEntries.get(backup.label()));
+            return Optional.empty();
+        }
+        return Optional.ofNullable(manifestEntries.get(backup.label()));
     }
 
     /** Records why pgBackRest can load neither the manifest nor its copy. */

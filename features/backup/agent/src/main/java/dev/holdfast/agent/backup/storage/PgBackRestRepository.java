@@ -2,28 +2,21 @@ package dev.holdfast.agent.backup.storage;
 
 import static dev.holdfast.agent.backup.storage.PgBackRestCommand.UNLIMITED;
 
-import static dev.holdfast.agent.backup.storage.PgBackRestCommand.QUERY_TIMEOUT;
-
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
-import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
-import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.backup.BackupLocation;
-import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.PgBackRestOptions;
+import dev.holdfast.model.backup.Shell;
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.BackupDefect;
-import dev.holdfast.model.recovery.BackupIntegrity;
-import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.backup.PgBackRestOptions;
 import dev.holdfast.model.recovery.RetentionPlan;
-import dev.holdfast.model.backup.Shell;
-import dev.holdfast.model.postgres.Timeline;
-import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,24 +24,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A pgBackRest repository. All options are passed in the environment, so no
@@ -90,7 +76,7 @@ final class PgBackRestRepository implements Repository {
     private final BackupLocation location;
     private final EngineSettings settings;
     private final PgBackRestCommand pgbackrest;
-private final PgBackRestFiles stanzaFiles;
+    private final PgBackRestFiles stanzaFiles;
     private final FileCache<Timeline> histories;
     private final FileCache<String> manifests;
     private final Poller poller;
@@ -110,7 +96,7 @@ private final PgBackRestFiles stanzaFiles;
         this.settings = settings;
         this.pgbackrest = new PgBackRestCommand(executable, location, settings, binaries);
         this.stanzaFiles = new PgBackRestFiles(pgbackrest, location);
-this.histories = histories;
+        this.histories = histories;
         this.manifests = manifests;
         this.poller = poller;
         this.clock = clock;
@@ -147,8 +133,7 @@ this.histories = histories;
                 .toList();
         String archive = stanzaFiles.archivePath(database);
         long segmentSize = PgBackRestInfo.segmentSize(backups);
-        List<Backup> listed =
-                backups.stream().map(PgBackRestInfo::toBackup).toList();
+        List<Backup> listed = backups.stream().map(PgBackRestInfo::toBackup).toList();
         PgBackRestArchive wal = listWal(archive, segmentSize, listed);
         List<Timeline> timelines = new ArrayList<>();
         for (var file : wal.historyFiles().entrySet()) {
@@ -201,7 +186,9 @@ this.histories = histories;
     /** {@code info} reports a stanza that has lost its index in the same way as one that is being created. */
     private void requireNoContent() throws IOException, PostgresException, InterruptedException {
         if (!stanzaFiles.backupDirectories().isEmpty()
-                || !stanzaFiles.names("archive/" + location.stanza(), ARCHIVE_ID).isEmpty()) {
+                || !stanzaFiles
+                        .names("archive/" + location.stanza(), ARCHIVE_ID)
+                        .isEmpty()) {
             throw new PostgresException("backup.info is missing, although the " + location
                     + " has backups or WAL; put the file back, or declare another location");
         }
@@ -518,7 +505,9 @@ this.histories = histories;
     @Override
     public void verifySegment(String name, Path fetched) throws IOException, PostgresException, InterruptedException {
         String expected = name + "-" + Checksums.of(fetched, "SHA-1");
-        if (pgbackrest.query("repo-ls", "--filter=^" + expected, directoryOf(name)).isBlank()) {
+        if (pgbackrest
+                .query("repo-ls", "--filter=^" + expected, directoryOf(name))
+                .isBlank()) {
             throw new PostgresException("WAL segment " + name + " is damaged: its checksum is wrong");
         }
     }
@@ -528,7 +517,8 @@ this.histories = histories;
         if (!backup.hasDefect(BackupDefect.Kind.INVALID_PAGES)) {
             return backup;
         }
-        String files = pgbackrest.queryJson("info", "--set=" + backup.label())
+        String files = pgbackrest
+                .queryJson("info", "--set=" + backup.label())
                 .at("/0/backup/0/error-list")
                 .valueStream()
                 .limit(5)
@@ -568,7 +558,10 @@ this.histories = histories;
     @Override
     public void delete(Backup backup) throws IOException, PostgresException, InterruptedException {
         String label = backup.label();
-        pgbackrest.query("repo-rm", "%s/backup.history/%s/%s.manifest.gz".formatted(stanzaFiles.backupPath(), label.substring(0, 4), label));
+        pgbackrest.query(
+                "repo-rm",
+                "%s/backup.history/%s/%s.manifest.gz"
+                        .formatted(stanzaFiles.backupPath(), label.substring(0, 4), label));
         pgbackrest.run(
                 List.of(),
                 List.of(

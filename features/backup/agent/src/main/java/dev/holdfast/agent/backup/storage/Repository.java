@@ -1,10 +1,10 @@
 package dev.holdfast.agent.backup.storage;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.BackupDefect;
-import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.recovery.RetentionPlan;
 import java.io.IOException;
 import java.nio.file.Path;

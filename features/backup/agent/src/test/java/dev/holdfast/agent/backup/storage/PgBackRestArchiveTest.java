@@ -1,9 +1,8 @@
 package dev.holdfast.agent.backup.storage;
 
-import dev.holdfast.model.postgres.Timeline;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.recovery.UnusableSegment;
 import dev.holdfast.model.recovery.WalRange;

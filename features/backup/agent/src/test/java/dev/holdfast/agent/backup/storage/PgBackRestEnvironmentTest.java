@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.ReplicationTls;
-import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;

@@ -6,12 +6,12 @@ import static dev.holdfast.model.recovery.BackupIntegrity.NOT_CHECKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.recovery.BackupBuilder;
 import dev.holdfast.model.recovery.BackupDefect;
 import dev.holdfast.model.recovery.BackupIntegrity;
-import dev.holdfast.model.backup.BackupType;
-import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package dev.holdfast.agent.backup.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.recovery.Backup;
-import dev.holdfast.model.recovery.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.BackupIntegrity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

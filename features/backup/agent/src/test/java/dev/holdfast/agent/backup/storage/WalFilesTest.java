@@ -2,9 +2,9 @@ package dev.holdfast.agent.backup.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.recovery.RetentionPlan;
 import dev.holdfast.model.recovery.TablespaceUse;
-import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -8,12 +8,12 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.backup.BackupQueries;
-import dev.holdfast.model.recovery.Backup;
-import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.model.recovery.Backup;
+import dev.holdfast.model.recovery.BackupCatalog;
 import dev.holdfast.platform.access.ChecksClusterAccess;
 import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.operation.api.OperationStarter;
@@ -151,9 +151,9 @@ class SnapshotsController {
         return OperationStarter.checkInAdvance(() -> {
             RepositoryListing listing = queries.listing(cluster, repository);
             if (listing.state() != RepositoryListing.State.CURRENT) {
-return Optional.empty();
-}
-return listing.catalog();
+                return Optional.empty();
+            }
+            return listing.catalog();
         });
     }
 }

@@ -61,9 +61,11 @@ public final class PromotionStep extends DeclaredStep {
         PrimaryRecord current = record.get();
         if (stored(FORMER_PRIMARY).isEmpty()) {
             // A failover that is already running may do this step's work, so its former primary counts.
-            NodeId former = acceptsWrites(current) ? current.primaryState().primary() : current.activeFailover()
-                    .map(ActiveFailover::formerPrimary)
-                    .orElse(current.primaryState().primary());
+            NodeId former = acceptsWrites(current)
+                    ? current.primaryState().primary()
+                    : current.activeFailover()
+                            .map(ActiveFailover::formerPrimary)
+                            .orElse(current.primaryState().primary());
             return Map.of(
                     FORMER_PRIMARY,
                     former.value(),

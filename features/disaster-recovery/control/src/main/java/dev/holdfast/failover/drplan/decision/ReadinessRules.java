@@ -8,10 +8,10 @@ import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
-import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.recovery.Backup;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.routing.ControlState;
@@ -153,8 +153,10 @@ public record ReadinessRules(DrPlanSpec plan, DrStep step) {
 
     /** Returns the control whose nodes lose traffic through the step, if any. */
     public Optional<RoutingControlId> drainedControl() {
-        boolean turnsOn = step.routingControl().filter(routing -> RoutingControlState.of(routing).equals(RoutingControlState.ON)).isPresent();
-return turnsOn ? Optional.empty() : step.control();
+        boolean turnsOn = step.routingControl()
+                .filter(routing -> RoutingControlState.of(routing).equals(RoutingControlState.ON))
+                .isPresent();
+        return turnsOn ? Optional.empty() : step.control();
     }
 
     /** Judges whether the other regions can take the traffic of {@link #drainedControl}, all of it. */

@@ -1,10 +1,10 @@
 package dev.holdfast.failover.drplan.decision;
 
 import dev.holdfast.failover.drplan.model.DrStep;
-import dev.holdfast.model.recovery.RecoveryTarget;
 import dev.holdfast.model.backup.RepositoryName;
-import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.recovery.RecoveryTarget;
+import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;
