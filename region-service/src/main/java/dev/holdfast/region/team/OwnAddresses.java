@@ -117,13 +117,13 @@ public final class OwnAddresses {
     /** All addresses of this machine count as one, because a process may listen on all of them. */
     private static Set<InetAddress> resolve(String host) {
         String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-        if (name.endsWith(".localhost")) {
+        if (("." + name).endsWith(".localhost")) {
             // The gateway's resolver follows RFC 6761, even where that of the system does not.
             return Set.of(InetAddress.getLoopbackAddress());
         }
         try {
             Set<InetAddress> addresses = new HashSet<>();
-            for (InetAddress address : InetAddress.getAllByName(name)) {
+            for (InetAddress address : InetAddress.getAllByName(host)) {
                 boolean isLocal = address.isLoopbackAddress()
                         || address.isAnyLocalAddress()
                         || NetworkInterface.getByInetAddress(address) != null;

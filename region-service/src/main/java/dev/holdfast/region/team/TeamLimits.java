@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,21 +66,10 @@ public final class TeamLimits {
             throw access.denial("cluster " + id + " with the labels " + declared.labels());
         }
         findViolation(access, view, id, declared, before, own).ifPresent(error -> deny(error.field(), error.message()));
-        List<Cluster> clusters = view.clusters();
-        List<Cluster> foreign =
-                clusters.stream().filter(cluster -> !access.includes(cluster)).toList();
-        List<String> foreignHosts = foreign.stream()
-                .flatMap(cluster ->
-                        Stream.concat(matchesOf(cluster.spec()).map(Match::host), dnsNamesOf(cluster.spec())))
-                .filter(host -> !host.equals(Route.ANY_HOST))
+        List<Cluster> foreign = view.clusters().stream()
+                .filter(cluster -> !access.includes(cluster))
                 .toList();
-        added(declared, before, TeamLimits::matchesOf).map(Match::host).forEach(host -> {
-            denyIf(host.equals(Route.ANY_HOST), "routes", "must each name a host");
-            denyIf(
-                    foreignHosts.stream().anyMatch(other -> overlap(host, other)),
-                    "routes",
-                    "the host name " + host + " belongs to another team" + REMEDY);
-        });
+        checkHostNames(foreign, declared, before);
         // Publication replaces whatever has the same name, including the records of hosts and other services.
         denyIf(
                 added(declared, before, spec -> spec.publish().stream())
@@ -89,7 +79,7 @@ public final class TeamLimits {
                 "only an administrator of all clusters can add or change it");
         denyIf(
                 added(declared, before, TeamLimits::mirrorOf).findAny().isPresent()
-                        && secretFilesOf(declared).findAny().isPresent(),
+                        && hasForeignCredentials(declared, allowancesFor(access, declared)),
                 "mirror.cluster",
                 NEW_RECIPIENT);
         // The validators would name the other cluster.
@@ -111,19 +101,7 @@ public final class TeamLimits {
                 "nodes",
                 "a node's ID belongs to another team; choose another");
         checkRepositories(foreign, declared, before);
-        added(declared, before, TeamLimits::referencesOf)
-                .forEach(other -> denyIf(
-                        foreign.stream().map(Cluster::id).anyMatch(other::equals),
-                        "(document)",
-                        "the cluster " + other + " belongs to another team" + REMEDY));
-        denyIf(
-                before.isEmpty()
-                        && foreign.stream()
-                                .flatMap(cluster -> referencesOf(cluster.spec()))
-                                .anyMatch(id::equals),
-                "id",
-                "is still used by another team" + REMEDY);
-
+        checkReferences(foreign, id, declared, before);
         checkSecretFiles(declared, before);
     }
 
@@ -153,10 +131,7 @@ public final class TeamLimits {
             ClusterSpec declared,
             Optional<ClusterSpec> before,
             OwnAddresses.Found own) {
-        List<Allowances> allowances = access.grants().stream()
-                .filter(grant -> grant.selects(declared.labels()))
-                .map(Grant::allow)
-                .toList();
+        List<Allowances> allowances = allowancesFor(access, declared);
         List<TeamFields.Value> values = TeamFields.valuesOf(declared);
         List<TeamFields.Value> stored = before.map(TeamFields::valuesOf).orElse(List.of());
         Set<String> foreign = foreignAddresses(access, view);
@@ -164,8 +139,15 @@ public final class TeamLimits {
                 .or(() -> findRejectedDestination(
                         newDestinations(values, stored),
                         address -> rejectionOf(address, allowances, foreign, own),
-                        Stream.concat(Stream.of(declared), mirroredTo(view, id))
+                        () -> Stream.concat(Stream.of(declared), mirroredTo(view, id))
                                 .anyMatch(spec -> hasForeignCredentials(spec, allowances))));
+    }
+
+    private static List<Allowances> allowancesFor(ClusterSelection access, ClusterSpec declared) {
+        return access.grants().stream()
+                .filter(grant -> grant.selects(declared.labels()))
+                .map(Grant::allow)
+                .toList();
     }
 
     /** A value is rejected only if every grant rejects it. */
@@ -199,13 +181,13 @@ public final class TeamLimits {
     private static Optional<FieldError> findRejectedDestination(
             List<TeamFields.Destination> destinations,
             Function<Endpoint, Optional<String>> rejection,
-            boolean hasForeignCredentials) {
+            BooleanSupplier hasForeignCredentials) {
         for (TeamFields.Destination destination : destinations) {
             Optional<String> message = destination
                     .endpoint()
                     .flatMap(address ->
                             rejection.apply(address).map(reason -> "the address " + address + " " + reason + REMEDY));
-            if (message.isPresent() || hasForeignCredentials) {
+            if (message.isPresent() || hasForeignCredentials.getAsBoolean()) {
                 return Optional.of(new FieldError(destination.field(), message.orElse(NEW_RECIPIENT)));
             }
         }
@@ -253,6 +235,37 @@ public final class TeamLimits {
                 .flatMap(node -> Stream.concat(Stream.of(node.address()), node.failover().agent().stream()))
                 .map(TeamLimits::canonical)
                 .collect(Collectors.toSet());
+    }
+
+    private static void checkHostNames(List<Cluster> foreign, ClusterSpec declared, Optional<ClusterSpec> before) {
+        List<String> foreignHosts = foreign.stream()
+                .flatMap(cluster ->
+                        Stream.concat(matchesOf(cluster.spec()).map(Match::host), dnsNamesOf(cluster.spec())))
+                .filter(host -> !host.equals(Route.ANY_HOST))
+                .toList();
+        added(declared, before, TeamLimits::matchesOf).map(Match::host).forEach(host -> {
+            denyIf(host.equals(Route.ANY_HOST), "routes", "must each name a host");
+            denyIf(
+                    foreignHosts.stream().anyMatch(other -> overlap(host, other)),
+                    "routes",
+                    "the host name " + host + " belongs to another team" + REMEDY);
+        });
+    }
+
+    private static void checkReferences(
+            List<Cluster> foreign, ClusterId id, ClusterSpec declared, Optional<ClusterSpec> before) {
+        added(declared, before, TeamLimits::referencesOf)
+                .forEach(other -> denyIf(
+                        foreign.stream().map(Cluster::id).anyMatch(other::equals),
+                        "(document)",
+                        "the cluster " + other + " belongs to another team" + REMEDY));
+        denyIf(
+                before.isEmpty()
+                        && foreign.stream()
+                                .flatMap(cluster -> referencesOf(cluster.spec()))
+                                .anyMatch(id::equals),
+                "id",
+                "is still used by another team" + REMEDY);
     }
 
     private static void checkRepositories(List<Cluster> foreign, ClusterSpec declared, Optional<ClusterSpec> before) {

@@ -169,6 +169,18 @@ class TeamLimitsTest {
                 .contains("nodes[0].address");
     }
 
+    @Test
+    void mirrorsNoRequestsOfAClusterWithAnotherTeamsCertificate() {
+        String fields = "tls: {clientBundle: internal}";
+        ClusterSpec stored =
+                HoldfastJson.yamlMapper().readValue("{labels: {team: shop}, " + fields + "}", ClusterSpec.class);
+        ClusterSpec mirroring = HoldfastJson.yamlMapper()
+                .readValue("{labels: {team: shop}, " + fields + ", mirror: {cluster: shop}}", ClusterSpec.class);
+
+        assertThat(deniedField(Allowances.DEFAULT, mirroring, Optional.of(stored)))
+                .contains("mirror.cluster");
+    }
+
     private Optional<String> deniedField(Allowances allow, String fields, Optional<ClusterSpec> stored) {
         return deniedField(allow, parse("shop", fields), stored);
     }

@@ -37,7 +37,7 @@ public final class InternalRoles {
      * primary repeats it. The server must not log the password's hash.
      */
     private static final String TRANSACTION_SETTINGS = """
-            SET LOCAL synchronous_commit = local; SET LOCAL lock_timeout = '500ms'; SET LOCAL search_path = pg_catalog;
+            SET LOCAL synchronous_commit = local; SET LOCAL lock_timeout = '500ms';
             SET LOCAL log_statement = none; SET LOCAL log_min_duration_statement = -1;
             SET LOCAL log_min_error_statement = panic""";
 
