@@ -925,7 +925,7 @@ paths:
           $ref: "#/components/responses/Problem503"
         default:
           $ref: "#/components/responses/Problem"
-    x-service: "failover-service"
+    x-service: "health-service"
   /api/v1/caller:
     get:
       tags:
@@ -1342,7 +1342,7 @@ paths:
           $ref: "#/components/responses/Problem503"
         default:
           $ref: "#/components/responses/Problem"
-    x-service: "failover-service"
+    x-service: "health-service"
   /api/v1/clusters/{id}/backups:
     get:
       tags:
@@ -5252,7 +5252,7 @@ paths:
           $ref: "#/components/responses/Problem503"
         default:
           $ref: "#/components/responses/Problem"
-    x-service: "failover-service"
+    x-service: "health-service"
   /api/v1/incidents/{id}:
     get:
       tags:
@@ -5286,7 +5286,7 @@ paths:
           $ref: "#/components/responses/Problem503"
         default:
           $ref: "#/components/responses/Problem"
-    x-service: "failover-service"
+    x-service: "health-service"
   /api/v1/incidents/{id}/postmortem:
     get:
       tags:
@@ -5321,7 +5321,7 @@ paths:
           $ref: "#/components/responses/Problem503"
         default:
           $ref: "#/components/responses/Problem"
-    x-service: "failover-service"
+    x-service: "health-service"
   /api/v1/journal:
     get:
       tags:

@@ -116,7 +116,7 @@
             <configuration>
               <classifier>decisions</classifier>
               <includes>
-                <include>dev/holdfast/region/*/model/**</include>
+                <include>dev/holdfast/region/model/**</include>
                 <include>dev/holdfast/region/*/decision/**</include>
                 <include>dev/holdfast/region/safety/**</include>
                 <include>dev/holdfast/region/load/ResponseRate*</include>

@@ -1,12 +1,8 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.gateway.balancing.activity.GatewayMeters;
-import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.client.ClientAddress;
 import dev.holdfast.gateway.forwarding.AdmissionFilter;
-import dev.holdfast.gateway.forwarding.AttemptRecorder;
-import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.forwarding.ClusterWebFilter;
 import dev.holdfast.gateway.forwarding.ConnectionPool;
 import dev.holdfast.gateway.forwarding.ExplainHeadersFilter;
@@ -26,21 +22,17 @@ import dev.holdfast.gateway.http.PathSettings;
 import dev.holdfast.gateway.http.ProblemResponseHandler;
 import dev.holdfast.gateway.http.accesslog.AccessLogConfiguration;
 import dev.holdfast.gateway.http.compression.CompressionConfiguration;
-import dev.holdfast.gateway.http.rules.RouteSelector;
-import dev.holdfast.gateway.http.stage.ForwardingStage;
 import dev.holdfast.gateway.http.tls.CertificateSelector;
 import dev.holdfast.gateway.http.tls.HttpsRedirect;
 import dev.holdfast.gateway.http.tls.PlainHttpServer;
 import dev.holdfast.gateway.http.tls.TlsSettings;
 import dev.holdfast.gateway.http.transport.ClientPipelineConfigurer;
-import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.platform.tls.ClientBundles;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Objects;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -57,10 +49,8 @@ import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfigurati
 import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
 import org.springframework.cloud.gateway.config.GatewayAutoConfiguration;
 import org.springframework.cloud.gateway.filter.NettyWriteResponseFilter;
-import org.springframework.cloud.gateway.handler.FilteringWebHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.annotation.Order;
 import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.http.server.reactive.HttpHandler;
 import reactor.netty.http.client.HttpClient;
@@ -78,6 +68,15 @@ import reactor.netty.http.server.HttpServer;
     GatewayAutoConfiguration.class
 })
 @Import({
+    ClusterWebFilter.class,
+    RequestLifecycleFilter.class,
+    AdmissionFilter.class,
+    RateLimitStage.class,
+    ClientRateLimiter.class,
+    ForwardingFilter.class,
+    NodeClient.class,
+    NodeProbes.class,
+    HttpsRedirect.class,
     RouteRulesConfiguration.class,
     StageConfiguration.class,
     AccessLogConfiguration.class,
@@ -86,45 +85,8 @@ import reactor.netty.http.server.HttpServer;
 public class DataPlane {
 
     @Bean
-    ClusterWebFilter clusterWebFilter(
-            FilteringWebHandler filters,
-            RouteSelector routes,
-            ClusterForwardingRegistry registry,
-            GatewaySettings settings,
-            NanoClock nanoClock,
-            List<ForwardingStage> stages) {
-        return new ClusterWebFilter(filters, routes, registry, settings.limits(), nanoClock, stages);
-    }
-
-    @Bean
-    RequestLifecycleFilter requestLifecycle(AttemptRecorder recorder, GatewayMeters meters, NanoClock nanoClock) {
-        return new RequestLifecycleFilter(recorder, meters, nanoClock);
-    }
-
-    @Bean
-    AdmissionFilter admissionFilter() {
-        return new AdmissionFilter();
-    }
-
-    /** Runs before the cache, so that rate limits also apply to cached responses. */
-    @Bean
-    @Order(-1)
-    RateLimitStage rateLimitStage(GatewayMeters meters, NanoClock nanoClock) {
-        return new RateLimitStage(new ClientRateLimiter(nanoClock), meters);
-    }
-
-    @Bean
-    ForwardingFilter forwardingFilter(
-            RoutingTableHolder table,
-            NodeStatsRegistry nodes,
-            AttemptRecorder recorder,
-            ProtocolClients clients,
-            RequestHeadersFilter requestHeadersFilter,
-            GatewayMeters meters,
-            NanoClock nanoClock) {
-        NodeClient client = new NodeClient(clients, requestHeadersFilter);
-        return new ForwardingFilter(
-                table, nodes, recorder, client, new NodeProbes(clients, nodes, recorder, nanoClock), meters, nanoClock);
+    DataPlaneLimits limits(GatewaySettings settings) {
+        return settings.limits();
     }
 
     @Bean
@@ -188,12 +150,6 @@ public class DataPlane {
                 factory.addServerCustomizers(new CertificateSelector(tls, bundles, factory.getHttp2(), clock));
             }
         };
-    }
-
-    @Bean
-    @ConditionalOnProperty("holdfast.gateway.tls.redirect-port")
-    HttpsRedirect httpsRedirect(RouteSelector routes) {
-        return new HttpsRedirect(routes);
     }
 
     /** Has the settings of the data port, except for TLS. */

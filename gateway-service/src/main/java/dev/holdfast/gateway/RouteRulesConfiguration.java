@@ -7,30 +7,22 @@ import dev.holdfast.gateway.http.rules.RouteCompiler;
 import dev.holdfast.gateway.http.rules.RouteSelector;
 import dev.holdfast.gateway.http.rules.RuleFactories;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
-import dev.holdfast.platform.secret.SecretFiles;
-import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import org.springframework.cloud.gateway.filter.factory.GatewayFilterFactory;
-import org.springframework.cloud.gateway.handler.predicate.RoutePredicateFactory;
 import org.springframework.cloud.gateway.handler.predicate.WeightRoutePredicateFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 
 /** Configures route selection, and the stages that run the rules of routes. */
 @Configuration(proxyBeanMethods = false)
+@Import({RuleFactories.class, RouteCompiler.class})
 class RouteRulesConfiguration {
 
     /** The auto-configured factory is disabled together with the weight calculator; see {@link RouteSelector}. */
     @Bean
     WeightRoutePredicateFactory weightPredicateFactory() {
         return new WeightRoutePredicateFactory();
-    }
-
-    @Bean
-    RouteCompiler routeCompiler(
-            List<RoutePredicateFactory<?>> predicates, List<GatewayFilterFactory<?>> filters, SecretFiles secrets) {
-        return new RouteCompiler(new RuleFactories(predicates, filters), secrets, System::nanoTime);
     }
 
     @Bean

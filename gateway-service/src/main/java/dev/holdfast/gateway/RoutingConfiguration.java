@@ -7,7 +7,6 @@ import dev.holdfast.gateway.balancing.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.distance.ConnectLatencyProbe;
 import dev.holdfast.gateway.balancing.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.balancing.ejection.OutlierDetector;
-import dev.holdfast.gateway.balancing.hints.HintSender;
 import dev.holdfast.gateway.forwarding.AttemptRecorder;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
@@ -45,7 +44,7 @@ import org.springframework.core.env.Environment;
 /** Configures the routing table, its sources, and the components that depend on it. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({GatewaySettings.class, LocalitySettings.class, RoleSettings.class})
-@Import({OutlierDetector.class, GatewayMeters.class, AttemptRecorder.class})
+@Import({OutlierDetector.class, GatewayMeters.class, AttemptRecorder.class, RoutingTableUpdater.class})
 class RoutingConfiguration {
 
     @Bean
@@ -145,18 +144,6 @@ class RoutingConfiguration {
                         + " store, otherwise 0")
                 .register(meters);
         return feed;
-    }
-
-    @Bean
-    RoutingTableUpdater routingTableUpdater(
-            RoutingTableHolder table,
-            OutlierDetector outlierDetector,
-            NodeStatsRegistry nodes,
-            ClusterForwardingRegistry registry,
-            GatewayMeters meters,
-            HintSender hints,
-            RoleSettings role) {
-        return new RoutingTableUpdater(role::routingState, table, outlierDetector, nodes, registry, meters, hints);
     }
 
     /** Part of the readiness group, because a gateway without a routing table cannot route any request. */

@@ -10,6 +10,7 @@ import dev.holdfast.gateway.routing.ClusterNodes;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.snapshot.SnapshotFile.Snapshot;
+import dev.holdfast.gateway.settings.RoleSettings;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -29,16 +30,16 @@ final class RoutingTableUpdater implements Consumer<RoutingState> {
     private final GatewayMeters meters;
     private final HintSender hints;
 
-    /** @param routingState maps the received state to the state that this gateway uses for routing */
+    /** @param role selects how to map the received state to the state that this gateway uses for routing */
     RoutingTableUpdater(
-            UnaryOperator<RoutingState> routingState,
+            RoleSettings role,
             RoutingTableHolder table,
             OutlierDetector outlierDetector,
             NodeStatsRegistry nodes,
             ClusterForwardingRegistry registry,
             GatewayMeters meters,
             HintSender hints) {
-        this.routingState = routingState;
+        this.routingState = role::routingState;
         this.table = table;
         this.outlierDetector = outlierDetector;
         this.nodes = nodes;

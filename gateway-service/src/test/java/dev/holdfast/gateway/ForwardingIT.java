@@ -27,7 +27,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-@Tag("essential")
 class ForwardingIT {
 
     private final List<TestNode> nodes = new ArrayList<>();

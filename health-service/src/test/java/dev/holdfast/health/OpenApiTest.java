@@ -3,6 +3,7 @@ package dev.holdfast.health;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import dev.holdfast.api.openapi.OpenApiDocument;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -20,6 +21,7 @@ import org.springframework.test.web.servlet.MockMvc;
         })
 @AutoConfigureMockMvc
 @DirtiesContext
+@Tag("integration")
 class OpenApiTest {
 
     @Test

@@ -17,6 +17,8 @@ public class NodeAgentApplication {
             throw new IllegalStateException("node-agent runs only on Linux (got " + System.getProperty("os.name")
                     + "). Use Docker Compose; see docs/getting-started/compose.md.");
         }
+        // Start scripts of version 0.1 may set this property, but the jar has no generated bean definitions.
+        System.clearProperty("spring.aot.enabled");
         VirtualThreadWatchdog.install();
         SpringApplication.run(NodeAgentApplication.class, arguments);
     }

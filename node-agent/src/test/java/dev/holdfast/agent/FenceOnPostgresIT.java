@@ -19,14 +19,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a fence stops a primary whose files cannot be written, and is confirmed only when it is durable. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("essential")
 class FenceOnPostgresIT {
 
     private static final CommandAction FENCE = new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.reconciler.Controller;
-import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.RegionServiceApplication;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -25,6 +25,7 @@ import org.springframework.http.HttpMethod;
 
 @SpringBootTest(classes = RegionServiceApplication.class)
 @Import(NotesController.class)
+@Tag("integration")
 class NoteExampleTest extends ApiTest {
 
     private static final String PATH = "/api/v1/clusters/shop/note";
@@ -92,8 +93,7 @@ class NoteExampleTest extends ApiTest {
     }
 
     private void reconcileOnce() {
-        ControllerOptions options = new ControllerOptions("notes", 1, Duration.ofSeconds(15), Duration.ofSeconds(5));
-        Controller<ClusterId> controller = runtime.newController(options, new NoteReconciler(store));
+        Controller<ClusterId> controller = runtime.newController(new NoteReconciler(store));
         controller.runOnce();
         controller.stop();
     }

@@ -2,6 +2,7 @@ package dev.holdfast.example;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -21,14 +22,14 @@ final class NoteReconciler implements Reconciler<ClusterId> {
     }
 
     @Override
-    public Set<ClusterId> keys() {
-        return store.read(
-                view -> view.resources(Note.TYPE).stream().map(Note::cluster).collect(Collectors.toSet()));
+    public ControllerOptions options() {
+        return new ControllerOptions("notes", 1);
     }
 
     @Override
-    public Optional<String> leaseName(ClusterId cluster) {
-        return Optional.of("notes");
+    public Set<ClusterId> keys() {
+        return store.read(
+                view -> view.resources(Note.TYPE).stream().map(Note::cluster).collect(Collectors.toSet()));
     }
 
     @Override

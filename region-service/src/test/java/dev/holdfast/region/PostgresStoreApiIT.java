@@ -59,7 +59,6 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 @SpringBootTest
 @AutoConfigureMockMvc
 @DirtiesContext
-@Tag("essential")
 class PostgresStoreApiIT {
 
     private static final NodeId SHOP_1 = new NodeId("shop-1");

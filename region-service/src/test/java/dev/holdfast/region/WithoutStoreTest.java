@@ -21,6 +21,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 @AutoConfigureMockMvc
 @DirtiesContext
 @Tag("system")
+@Tag("integration")
 class WithoutStoreTest {
 
     @Autowired

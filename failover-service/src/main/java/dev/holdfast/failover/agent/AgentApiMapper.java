@@ -6,12 +6,12 @@ import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -28,7 +28,9 @@ final class AgentApiMapper {
                 source.node(),
                 source.acceptedToken(),
                 toPostgresState(source),
-                source.role().filter(PostgresRole.PRIMARY::equals).isPresent() ? Role.PRIMARY : Role.STANDBY,
+                source.role().filter(PostgresRole.PRIMARY::equals).isPresent()
+                        ? ServerRole.PRIMARY
+                        : ServerRole.STANDBY,
                 source.promotable(),
                 new NodeObservation.WalEnd(
                         source.stoppedCleanly() && source.position().isPresent(),
@@ -46,15 +48,15 @@ final class AgentApiMapper {
                 freshness);
     }
 
-    private static Postgres toPostgresState(AgentReport source) {
+    private static ServerState toPostgresState(AgentReport source) {
         return switch (source.state()) {
-            case ABSENT -> Postgres.ABSENT;
-            case STOPPED -> Postgres.STOPPED;
-            case STARTING -> Postgres.STARTING;
-            case FENCED -> Postgres.FENCED;
-            case CRASHED -> Postgres.CRASHED;
+            case ABSENT -> ServerState.ABSENT;
+            case STOPPED -> ServerState.STOPPED;
+            case STARTING -> ServerState.STARTING;
+            case FENCED -> ServerState.FENCED;
+            case CRASHED -> ServerState.CRASHED;
             // The server replicates whether or not it admits clients.
-            case RUNNING, CLOSED -> source.position().isPresent() ? Postgres.RUNNING : Postgres.UP;
+            case RUNNING, CLOSED -> source.position().isPresent() ? ServerState.RUNNING : ServerState.UP;
         };
     }
 

@@ -21,9 +21,11 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /** Sends the same request to all agents of a cluster in parallel. */
+@Component
 public final class ClusterAgentClient {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterAgentClient.class);

@@ -6,6 +6,7 @@ import dev.holdfast.failover.availability.decision.WriteTimeline;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.availability.Rollup;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.AvailabilityHistory;
@@ -89,6 +90,11 @@ public final class AvailabilityRecorder implements Reconciler<String> {
             released.add(timeline);
             waker.run();
         });
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("availability-history", 1, Duration.ofSeconds(45), Duration.ofSeconds(10));
     }
 
     @Override

@@ -19,10 +19,13 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.client.TrafficClient;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.AvailabilityHistory;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -38,8 +41,11 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.stereotype.Component;
 
 /** Collects the outcomes of requests from all gateways, on the replica that holds the lease. */
+@Component
 final class RequestCollector implements Reconciler<String>, SignalSource {
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -47,7 +53,7 @@ final class RequestCollector implements Reconciler<String>, SignalSource {
     /** A second is read only when it has ended on every gateway whose clock is not corrected. */
     private static final int DELAY_SECONDS = 3;
 
-    static final int MAX_NODES_NAMED = 3;
+    private static final int MAX_NODES_NAMED = 3;
 
     private final GatewayReports gateways;
     private final RequestSignals signals = new RequestSignals();
@@ -65,6 +71,21 @@ final class RequestCollector implements Reconciler<String>, SignalSource {
     /** Since when each cluster has been seen without a node that could serve. */
     private final Map<ClusterId, Instant> unservedSince = new HashMap<>();
 
+    @Autowired
+    RequestCollector(
+            TrafficClient gateways,
+            ClusterStateReplica replica,
+            AvailabilityHistory history,
+            AvailabilityRecorder recorder,
+            ClusterStateStore store) {
+        this(
+                gateways,
+                replica,
+                history,
+                recorder,
+                filter -> store.read(view -> view.journal(filter, Optional.empty(), MAX_NODES_NAMED)));
+    }
+
     RequestCollector(
             TrafficClient gateways,
             Supplier<ClusterState> state,
@@ -78,14 +99,15 @@ final class RequestCollector implements Reconciler<String>, SignalSource {
         this.journal = journal;
     }
 
+    /** Gateways keep their counts for much longer than the lease lasts, so a slow takeover loses nothing. */
     @Override
-    public Set<String> keys() {
-        return httpClusters().isEmpty() ? Set.of() : Set.of("requests");
+    public ControllerOptions options() {
+        return new ControllerOptions("availability-requests", 1, Duration.ofSeconds(45), Duration.ofSeconds(10));
     }
 
     @Override
-    public Optional<String> leaseName(String key) {
-        return Optional.of("availability-requests");
+    public Set<String> keys() {
+        return httpClusters().isEmpty() ? Set.of() : Set.of("requests");
     }
 
     @Override

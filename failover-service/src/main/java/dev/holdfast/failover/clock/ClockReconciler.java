@@ -9,6 +9,7 @@ import dev.holdfast.model.postgres.ClockSkew;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -29,12 +30,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /**
  * Sends the store's time to the agents of each cluster, exports the skew of their hosts, and keeps the
  * {@link ClockHistory}. The agents report a skew as a problem of their node.
  */
+@Component
 public final class ClockReconciler implements Reconciler<ClusterId> {
 
     private static final Logger log = LoggerFactory.getLogger(ClockReconciler.class);
@@ -81,16 +84,16 @@ public final class ClockReconciler implements Reconciler<ClusterId> {
     }
 
     @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("clocks", ControllerOptions.WORKER_PER_KEY);
+    }
+
+    @Override
     public Set<ClusterId> keys() {
         return cache.get().clusters().values().stream()
                 .filter(snapshot -> snapshot.cluster().spec().hasAgents())
                 .map(snapshot -> snapshot.cluster().id())
                 .collect(Collectors.toSet());
-    }
-
-    @Override
-    public Optional<String> leaseName(ClusterId cluster) {
-        return Optional.of("clocks");
     }
 
     @Override

@@ -3,27 +3,20 @@ package dev.holdfast.failover.config;
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
+import dev.holdfast.api.agent.ClockApi;
+import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.failover.agent.AgentClientFactory;
-import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.agent.ReportStream;
+import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.pooler.PoolerReconciler;
-import dev.holdfast.failover.primary.FailoverClients;
-import dev.holdfast.failover.primary.PrimaryReconciler;
-import dev.holdfast.failover.primary.api.FailoverCommands;
-import dev.holdfast.failover.primary.api.ShutdownDelay;
-import dev.holdfast.failover.report.FailoverMetrics;
-import dev.holdfast.failover.spare.SpareReconciler;
-import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.replication.FailoverIds;
+import dev.holdfast.failover.primary.PrimaryTimings;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.access.ClusterOwnership;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
-import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.discovery.TrafficClientConfiguration;
-import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.operation.api.OperationApiConfiguration;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -34,8 +27,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -43,11 +34,17 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
-/** Configures the beans that reconcile primaries. */
+/** Configures the clients of agents and hooks, and the copy of the cluster state. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FailoverSettings.class)
-@Import({FailoverCommands.class, FailoverMetrics.class, PoolerReconciler.class, TrafficClientConfiguration.class})
+@Import({AvailabilityRecorder.class, OperationApiConfiguration.class, TrafficClientConfiguration.class})
 class FailoverConfiguration {
+
+    /** For work that is not urgent, and that should succeed over a slow link. */
+    private static final Duration BACKGROUND_TIMEOUT = Duration.ofSeconds(2);
+
+    /** An agent continues a slower statement, such as the creation of a large extension, and a later call sees it. */
+    private static final Duration OBJECTS_TIMEOUT = Duration.ofSeconds(10);
 
     @Bean
     HttpClients agentClients(RestClient.Builder builder, FailoverSettings settings, Credentials credentials) {
@@ -85,16 +82,24 @@ class FailoverConfiguration {
     }
 
     @Bean
+    Function<AgentAddress, ClockApi> clockAgents(HttpClients clients) {
+        return clients.withConnectTimeout(BACKGROUND_TIMEOUT).agentClients(ClockApi.class, BACKGROUND_TIMEOUT);
+    }
+
+    @Bean
+    Function<AgentAddress, ObjectsApi> objectAgents(HttpClients clients, SecretFiles secrets) {
+        return clients.withConnectTimeout(BACKGROUND_TIMEOUT).agentClients(ObjectsApi.class, OBJECTS_TIMEOUT, secrets);
+    }
+
+    @Bean
+    PrimaryTimings primaryTimings(FailoverSettings settings) {
+        return settings.timings();
+    }
+
+    @Bean
     HookClientFactory hookCalls(RestClient.Builder builder, FailoverSettings settings, SecretFiles secrets) {
         return new HookClientFactory(
                 new HttpClients(builder, settings.connectTimeout(), Credentials.NONE)::unauthenticatedClient, secrets);
-    }
-
-    /** Uses one virtual thread per in-flight command. The total number of nodes bounds the thread count. */
-    @Bean(destroyMethod = "shutdownNow")
-    ExecutorService agentCommandExecutor() {
-        return Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("agent-command-", 0).factory());
     }
 
     @Bean(initMethod = "start", destroyMethod = "close")
@@ -106,50 +111,9 @@ class FailoverConfiguration {
     }
 
     @Bean
-    ShutdownDelay shutdownDelay(ClusterStateStore store, FailoverCommands commands) {
-        return new ShutdownDelay(store, commands, System::nanoTime);
-    }
-
-    @Bean
-    ClusterOwnership failoverOwnership() {
-        return new ClusterOwnership("failovers", (_, id) -> FailoverIds.parseClusterId(id));
-    }
-
-    @Bean
-    ClusterAgentClient agentSurvey(AgentClientFactory agentClientFactory) {
-        return new ClusterAgentClient(agentClientFactory, System::nanoTime);
-    }
-
-    @Bean
-    FailoverClients failoverClients(
-            AgentClientFactory agentClientFactory, HookClientFactory hookCalls, ExecutorService agentCommandExecutor) {
-        return new FailoverClients(agentClientFactory, hookCalls, agentCommandExecutor);
-    }
-
-    @Bean
-    Controller<ClusterId> primaryReconciler(
-            ReconcilerRuntime runtime,
-            ClusterStateReplica replica,
-            FailoverClients clients,
-            FailoverSettings settings,
-            FailoverMetrics metrics) {
-        return PrimaryReconciler.controller(runtime, replica, clients, settings.timings(), metrics);
-    }
-
-    @Bean
-    Controller<ClusterId> spareReconciler(
-            ReconcilerRuntime runtime,
-            ClusterStateReplica replica,
-            FailoverClients clients,
-            TrafficClient gateways,
-            FailoverSettings settings,
-            FailoverMetrics metrics) {
-        return SpareReconciler.controller(runtime, replica, clients, gateways, settings.timings(), metrics);
-    }
-
-    @Bean
-    Controller<ClusterId> poolerController(PoolerReconciler reconciler, FailoverSettings settings) {
-        return reconciler.newController(
-                settings.timings().controllerOptions("poolers", ControllerOptions.WORKER_PER_KEY));
+    PoolerReconciler poolerReconciler(
+            ReconcilerRuntime runtime, ClusterStateReplica replica, PrimaryTimings timings, SecretFiles secrets) {
+        return new PoolerReconciler(
+                runtime, replica, timings.controllerOptions("poolers", ControllerOptions.WORKER_PER_KEY), secrets);
     }
 }

@@ -2,13 +2,9 @@ package dev.holdfast.failover.liveness;
 
 import dev.holdfast.failover.liveness.LivenessMonitor.Replica;
 import dev.holdfast.platform.client.CallFailures;
-import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.discovery.ServiceDirectory;
 import dev.holdfast.platform.discovery.ServiceId;
-import dev.holdfast.platform.reconciler.Controller;
-import dev.holdfast.platform.reconciler.ControllerOptions;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,11 +23,10 @@ import org.springframework.web.client.RestClientException;
 class LivenessConfiguration {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
     @Bean
-    LivenessMonitor livenessMonitor(RestClient.Builder builder, Credentials credentials, ServiceDirectory services) {
-        RestClient client = new HttpClients(builder, TIMEOUT, credentials).unauthenticatedClient(TIMEOUT);
+    LivenessMonitor livenessMonitor(HttpClients clients, ServiceDirectory services) {
+        RestClient client = clients.withConnectTimeout(TIMEOUT).unauthenticatedClient(TIMEOUT);
         return new LivenessMonitor(() -> listReplicas(services), address -> check(client, address), System::nanoTime);
     }
 
@@ -40,14 +35,6 @@ class LivenessConfiguration {
         return new RedundancySignals(
                 settings.redundant(),
                 service -> services.addresses(service).get().size());
-    }
-
-    @Bean
-    Controller<Replica> livenessController(ReconcilerRuntime runtime, LivenessMonitor monitor) {
-        return runtime.newController(
-                new ControllerOptions(
-                        "liveness", ControllerOptions.WORKER_PER_KEY, RETRY_INTERVAL.multipliedBy(3), RETRY_INTERVAL),
-                monitor);
     }
 
     /** The only replica of a control service is missed in the store, and its address may be an unused default. */

@@ -2,6 +2,7 @@ package dev.holdfast.failover.liveness;
 
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.signal.SignalSource;
@@ -70,6 +71,12 @@ final class LivenessMonitor implements Reconciler<LivenessMonitor.Replica>, Sign
         this.listed = listed;
         this.check = check;
         this.nanoClock = nanoClock;
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions(
+                "liveness", ControllerOptions.WORKER_PER_KEY, Duration.ofSeconds(15), Duration.ofSeconds(5));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.holdfast.failover.maintenance.decision.OperationObservations.GatewayR
 import dev.holdfast.failover.maintenance.decision.OperationObservations.RestartResult;
 import dev.holdfast.failover.maintenance.decision.OperationTimeouts;
 import dev.holdfast.failover.maintenance.decision.OperationType;
+import dev.holdfast.failover.primary.api.PrimaryRequests;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -43,19 +43,14 @@ public final class ActionExecutor {
     private final Clients clients;
     private final OperationTimings timings;
     private final Executor executor;
-    private final LongSupplier nanoClock;
     private final MeterRegistry meters;
 
-    public ActionExecutor(
-            Clients clients,
-            OperationTimings timings,
-            Executor executor,
-            LongSupplier nanoClock,
-            MeterRegistry meters) {
+    public ActionExecutor(Clients clients, OperationTimings timings, Executor executor, MeterRegistry meters) {
+
         this.clients = clients;
         this.timings = timings;
         this.executor = executor;
-        this.nanoClock = nanoClock;
+
         this.meters = meters;
     }
 
@@ -69,7 +64,8 @@ public final class ActionExecutor {
 
     /** Returns the handlers to register with the operation engine, by operation type. */
     public Map<String, Function<Operation, OperationHandler<?>>> handlers(OperationTimeouts timeouts) {
-        Function<Operation, OperationHandler<?>> factory = operation -> new OperationTracker(operation, this, timeouts);
+        Function<Operation, OperationHandler<?>> factory =
+                operation -> new OperationTracker(operation, this, timeouts, executor);
         return Arrays.stream(OperationType.values()).collect(Collectors.toMap(OperationType::name, _ -> factory));
     }
 
@@ -83,18 +79,18 @@ public final class ActionExecutor {
         Duration retryDelay = timings.retryDelay();
         switch (action) {
             case Action.SetAdminState command ->
-                submit(tracker, key, retryDelay, () -> setAdminState(command, tracker.startedBy()));
+                tracker.submit(now, key, retryDelay, () -> setAdminState(command, tracker.startedBy()));
             case Action.QueryGateways query ->
                 clients.gateways()
                         .get()
-                        .forEach((address, gateway) -> submit(
-                                tracker,
+                        .forEach((address, gateway) -> tracker.submit(
+                                now,
                                 key + " " + address,
                                 timings.tickInterval(),
                                 () -> request(query.node(), address, gateway)));
             case Action.CallRestartHook command -> {
                 if (!(tracker.observations().restarts().get(command.node()) instanceof RestartResult.Completed)) {
-                    submit(tracker, key, retryDelay, () -> callRestartHook(command, tracker));
+                    tracker.submit(now, key, retryDelay, () -> callRestartHook(command, tracker));
                 }
             }
             case Action.SwitchOver command -> {
@@ -105,7 +101,7 @@ public final class ActionExecutor {
                         command.reason(),
                         Optional.of(tracker.operation().toString()),
                         command.force());
-                submit(tracker, key, retryDelay, () -> request(command.node(), command.cluster(), request));
+                tracker.submit(now, key, retryDelay, () -> request(command.node(), command.cluster(), request));
             }
             case Action.RestartServer command -> {
                 OperatorRequest request = new OperatorRequest.Restart(
@@ -116,31 +112,10 @@ public final class ActionExecutor {
                         command.timeout(),
                         command.force(),
                         command.reason());
-                submit(tracker, key, retryDelay, () -> request(command.node(), command.cluster(), request));
+                tracker.submit(now, key, retryDelay, () -> request(command.node(), command.cluster(), request));
             }
-            case Action.CheckNode check -> submit(tracker, key, check.interval(), () -> check(check, now));
+            case Action.CheckNode check -> tracker.submit(now, key, check.interval(), () -> check(check, now));
         }
-    }
-
-    /** Performs an action and returns its result as an update of the observations. */
-    private interface ActionCall {
-        UnaryOperator<OperationObservations> call();
-    }
-
-    private void submit(OperationTracker tracker, String key, Duration minInterval, ActionCall actionCall) {
-        if (!tracker.tryStart(key, nanoClock.getAsLong(), minInterval)) {
-            return;
-        }
-        executor.execute(() -> {
-            try {
-                tracker.updateObservations(actionCall.call());
-            } catch (RuntimeException e) {
-                // No result is recorded, so the step retries until it times out.
-                log.error("operation {}: {} failed unexpectedly", tracker.operation(), key, e);
-            } finally {
-                tracker.markFinished(key);
-            }
-        });
     }
 
     private UnaryOperator<OperationObservations> setAdminState(Action.SetAdminState command, String onBehalfOf) {

@@ -4,59 +4,46 @@ import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.gateway.GatewayApi;
 import dev.holdfast.failover.client.HookClientFactory;
-import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.failover.primary.api.PrimaryRequests;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.discovery.ServiceDirectory;
-import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.operation.OperationEngine;
 import dev.holdfast.platform.operation.OperationHandler;
 import dev.holdfast.platform.operation.OperationTypes;
-import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.operation.Operation;
-import dev.holdfast.platform.store.operation.OperationId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
 /** Configures the beans that run operations. */
 @Configuration(proxyBeanMethods = false)
-@Import(ServiceDiscoveryConfiguration.class)
 @EnableConfigurationProperties(OperationSettings.class)
 class OperationConfiguration {
-
-    /** Uses one virtual thread per call. The total number of running steps bounds the thread count. */
-    @Bean(destroyMethod = "shutdownNow")
-    ExecutorService operationCalls() {
-        return Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("operation-call-", 0).factory());
-    }
 
     @Bean
     ActionExecutor actionExecutor(
             RestClient.Builder builder,
             OperationSettings settings,
             ServiceDirectory services,
-            Credentials credentials,
+            HttpClients agentClients,
             SecretFiles secrets,
-            ExecutorService operationCalls,
-            FailoverCommands failoverCommands,
+            Executor calls,
+            PrimaryRequests primaries,
             MeterRegistry meters) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
+        HttpClients clients = agentClients.withConnectTimeout(settings.connectTimeout());
         HttpClients hooks = new HttpClients(builder, settings.connectTimeout(), Credentials.NONE);
         return new ActionExecutor(
                 new ActionExecutor.Clients(
@@ -70,10 +57,9 @@ class OperationConfiguration {
                         clients.clientsByAddress(
                                 GatewayApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
                         new RestartHookClient(new HookClientFactory(hooks::unauthenticatedClient, secrets)),
-                        failoverCommands::submit),
+                        primaries),
                 settings.timings(),
-                operationCalls,
-                System::nanoTime,
+                calls,
                 meters);
     }
 
@@ -83,22 +69,20 @@ class OperationConfiguration {
     }
 
     @Bean
-    Controller<OperationId> operationController(
+    OperationEngine operationEngine(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             List<OperationTypes> types,
             OperationSettings settings) {
         Map<String, Function<Operation, OperationHandler<?>>> handlers = new HashMap<>();
         types.forEach(feature -> handlers.putAll(feature.handlers()));
-        OperationEngine engine = new OperationEngine(
+        ControllerOptions controller =
+                new ControllerOptions("operations", 2, settings.leaseTimeToLive(), settings.retryDelay());
+        return new OperationEngine(
                 runtime,
                 () -> replica.state().revision(),
-                new OperationEngine.Options("failover-service", settings.tickInterval(), settings.resumeGrace()),
+                new OperationEngine.Options(
+                        controller, "failover-service", settings.tickInterval(), settings.resumeGrace()),
                 handlers);
-        Controller<OperationId> controller = runtime.newController(
-                new ControllerOptions("operations", 2, settings.leaseTimeToLive(), settings.retryDelay()), engine);
-        controller.refreshKeysOnChange(replica);
-        replica.onChange(_ -> controller.wakeAll());
-        return controller;
     }
 }

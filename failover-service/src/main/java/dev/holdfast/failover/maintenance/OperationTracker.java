@@ -9,17 +9,16 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.operation.OperationHandler;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.operation.polling.CallRunner;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Handles one node operation on this replica, and keeps the results of its actions in memory. Thread-safe. */
@@ -27,14 +26,14 @@ final class OperationTracker implements OperationHandler<Action> {
 
     private final OperationId operation;
     private final String startedBy;
-    private final Map<String, Long> notBefore = new HashMap<>();
-    private final Set<String> inFlight = new HashSet<>();
     private final AtomicReference<OperationObservations> observations =
             new AtomicReference<>(OperationObservations.NONE);
+    private final CallRunner<String> runner;
     private final ActionExecutor actions;
     private final OperationTimeouts timeouts;
 
-    OperationTracker(Operation operation, ActionExecutor actions, OperationTimeouts timeouts) {
+    OperationTracker(Operation operation, ActionExecutor actions, OperationTimeouts timeouts, Executor executor) {
+        this.runner = new CallRunner<>(executor);
         this.operation = operation.id();
         this.startedBy = operation.startedBy();
         this.actions = actions;
@@ -67,21 +66,13 @@ final class OperationTracker implements OperationHandler<Action> {
         return observations.get();
     }
 
-    void updateObservations(UnaryOperator<OperationObservations> update) {
-        observations.updateAndGet(update);
-    }
-
-    /** Marks the action as started and returns true, unless it is in flight or its minimum interval has not elapsed. */
-    synchronized boolean tryStart(String action, long now, Duration minInterval) {
-        if (inFlight.contains(action) || now - notBefore.getOrDefault(action, now) < 0) {
-            return false;
-        }
-        inFlight.add(action);
-        notBefore.put(action, now + minInterval.toNanos());
-        return true;
-    }
-
-    synchronized void markFinished(String action) {
-        inFlight.remove(action);
+    /**
+     * Starts a call, unless it is in flight or its interval has not elapsed. If it throws, its step retries until it times
+     * out.
+     *
+     * @param call returns its result as an update of the observations
+     */
+    void submit(Instant now, String key, Duration interval, Supplier<UnaryOperator<OperationObservations>> call) {
+        runner.start(key, now, interval, () -> false, () -> observations.updateAndGet(call.get()));
     }
 }

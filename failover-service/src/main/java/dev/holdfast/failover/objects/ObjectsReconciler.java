@@ -18,10 +18,13 @@ import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.objects.ObjectsState;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.secret.SecretFileException;
 import dev.holdfast.platform.secret.SecretFiles;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import java.time.Duration;
@@ -36,12 +39,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /**
  * Sends each cluster's roles and databases to its primary, and its {@code pg_hba.conf} records to all nodes. Repeating
  * that at intervals corrects drift and delivers changed secret files. See ADR 64.
  */
+@Component
 public final class ObjectsReconciler implements Reconciler<ClusterId> {
 
     private static final String ACTOR = "failover-service";
@@ -73,6 +78,16 @@ public final class ObjectsReconciler implements Reconciler<ClusterId> {
         this.secrets = secrets;
     }
 
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("objects", ControllerOptions.WORKER_PER_KEY);
+    }
+
+    @Override
+    public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
+        controller.wakeOnClusterChange(replica, id -> id, ObjectsReconciler::isFailingOver);
+    }
+
     /** Includes clusters that declare nothing, because they may have records to remove. */
     @Override
     public Set<ClusterId> keys() {
@@ -81,11 +96,6 @@ public final class ObjectsReconciler implements Reconciler<ClusterId> {
                 .filter(cluster -> cluster.spec() instanceof PostgresClusterSpec)
                 .map(cluster -> cluster.id())
                 .collect(Collectors.toSet());
-    }
-
-    @Override
-    public Optional<String> leaseName(ClusterId cluster) {
-        return Optional.of("objects");
     }
 
     /** Returns whether a failover is replacing the primary, which nothing must compete with. */

@@ -32,6 +32,7 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
 
     private final ReconcilerRuntime runtime;
     private final ClusterStateReplica replica;
+    private final ControllerOptions options;
     private final SecretFiles secrets;
     private final Map<ClusterId, Signal> signals = new ConcurrentHashMap<>();
 
@@ -67,18 +68,23 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
         }
     }
 
-    public PoolerReconciler(ReconcilerRuntime runtime, ClusterStateReplica replica, SecretFiles secrets) {
+    public PoolerReconciler(
+            ReconcilerRuntime runtime, ClusterStateReplica replica, ControllerOptions options, SecretFiles secrets) {
+        this.options = options;
         this.runtime = runtime;
         this.replica = replica;
         this.secrets = secrets;
     }
 
-    /** Returns the controller of this reconciler, which is not started yet. */
-    public Controller<ClusterId> newController(ControllerOptions options) {
-        Controller<ClusterId> controller = runtime.newController(options, this);
+    @Override
+    public ControllerOptions options() {
+        return options;
+    }
+
+    @Override
+    public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
         controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
-        return controller;
     }
 
     @Override

@@ -1,12 +1,14 @@
 package dev.holdfast.failover.primary;
 
 import dev.holdfast.api.agent.AgentAddress;
-import dev.holdfast.failover.consistency.ConsistencyCheckResult;
+import dev.holdfast.api.report.ConsistencyCheckResult;
+import dev.holdfast.api.report.ConsistencyFindings;
+import dev.holdfast.api.report.MemberState;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.consistency.ConsistencyChecker.CheckTarget;
-import dev.holdfast.failover.consistency.ConsistencyFindings;
-import dev.holdfast.failover.consistency.MemberState;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
@@ -14,6 +16,8 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -121,7 +125,7 @@ final class ConsistencyReconciler implements AutoCloseable {
         NodeId primary = stored.record().primaryState().primary();
         return input.cluster().nodes().stream()
                 .map(Node::id)
-                .map(node -> MemberState.of(
+                .map(node -> stateOf(
                         node,
                         input.healthVerdict(node),
                         Optional.ofNullable(input.reports().get(node))
@@ -184,5 +188,20 @@ final class ConsistencyReconciler implements AutoCloseable {
     @Override
     public void close() {
         checker.close();
+    }
+
+    /** Derives the state of a node. The report must be fresh, or else empty. */
+    private static MemberState stateOf(
+            NodeId node, HealthStatus health, Optional<NodeObservation> report, NodeId primary) {
+        return new MemberState(
+                node,
+                health,
+                report.map(NodeObservation::postgres),
+                report.map(NodeObservation::role),
+                report.map(NodeObservation::position).filter(position -> position.timeline() > 0),
+                report.filter(status -> status.postgres() == ServerState.RUNNING && status.role() == ServerRole.STANDBY)
+                        .flatMap(NodeObservation::upstream)
+                        .filter(primary::equals)
+                        .isPresent());
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.client.HookClientFactory;
 import java.util.concurrent.Executor;
+import org.springframework.stereotype.Component;
 
 /**
  * The clients for outgoing calls.
@@ -10,4 +11,5 @@ import java.util.concurrent.Executor;
  * @param web calls hooks and webhooks
  * @param executor runs each agent command and each hook call
  */
+@Component
 public record FailoverClients(AgentClientFactory agents, HookClientFactory web, Executor executor) {}

@@ -12,15 +12,7 @@ import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 
 /** Calls the hooks of one cluster that the store marks as due, and stores their results. Not thread-safe. */
-final class HookReconciler implements AutoCloseable {
-
-    private final HookDispatcher dueHooks;
-    private final FailoverMetrics metrics;
-
-    HookReconciler(HookDispatcher dueHooks, FailoverMetrics metrics) {
-        this.dueHooks = dueHooks;
-        this.metrics = metrics;
-    }
+record HookReconciler(HookDispatcher dueHooks, FailoverMetrics metrics) implements AutoCloseable {
 
     /** Starts due hooks and stores finished ones. Store exceptions propagate, and the next call retries. */
     void reconcile(ClusterPrimary stored, FailoverPolicy policy, ReconcileContext context) {

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.consistency.ConsistencyFindings;
+import dev.holdfast.api.report.ConsistencyFindings;
 import dev.holdfast.failover.hook.HookResult;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.HookPlanner;

@@ -15,6 +15,7 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -27,11 +28,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Runs a {@link PrimarySupervisor} for each active-passive cluster that this replica owns. Replicas share the clusters,
  * and each can continue from the state that another has stored.
  */
+@Component
 public final class PrimaryReconciler implements Reconciler<ClusterId> {
 
     private static final Logger log = LoggerFactory.getLogger(PrimaryReconciler.class);
@@ -53,7 +56,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     private final DeferrableWork deferrable = new DeferrableWork();
     private final Map<ClusterId, PrimarySupervisor> supervisors = new ConcurrentHashMap<>();
 
-    private PrimaryReconciler(
+    public PrimaryReconciler(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
@@ -66,19 +69,15 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
         this.metrics = metrics;
     }
 
-    /** Returns the controller of primaries, which is not started yet. Stopping it does not affect the databases. */
-    public static Controller<ClusterId> controller(
-            ReconcilerRuntime runtime,
-            ClusterStateReplica replica,
-            FailoverClients clients,
-            PrimaryTimings timings,
-            FailoverMetrics metrics) {
-        Controller<ClusterId> controller = runtime.newController(
-                timings.controllerOptions("primary", WORKERS),
-                new PrimaryReconciler(runtime, replica, clients, timings, metrics));
+    @Override
+    public ControllerOptions options() {
+        return timings.controllerOptions("primary", WORKERS);
+    }
+
+    @Override
+    public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
         controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
-        return controller;
     }
 
     @Override

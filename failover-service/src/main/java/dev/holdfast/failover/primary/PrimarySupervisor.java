@@ -10,7 +10,6 @@ import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
-import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.report.FailoverSignals;
 import dev.holdfast.model.id.ClusterId;
@@ -22,6 +21,7 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.operation.Holds;
@@ -318,7 +318,7 @@ final class PrimarySupervisor implements AutoCloseable {
                 && stored.scheduled().isEmpty()
                 && input.reports().size() == input.cluster().nodes().size()
                 && input.reports().values().stream()
-                        .allMatch(report -> report.postgres() == NodeObservation.Postgres.RUNNING
+                        .allMatch(report -> report.postgres() == ServerState.RUNNING
                                 && !report.freshness().overdue()
                                 && report.age()
                                                 .compareTo(

@@ -3,8 +3,6 @@ package dev.holdfast.failover.promotion;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -15,6 +13,8 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +74,7 @@ public sealed interface BootstrapDecision {
         }
         List<NodeObservation> withData = members.stream()
                 .map(member -> reports.get(member.id()))
-                .filter(report -> report.postgres() != Postgres.ABSENT)
+                .filter(report -> report.postgres() != ServerState.ABSENT)
                 .toList();
         // The other nodes may be empty only because they are new.
         List<String> missing = members.stream()
@@ -94,7 +94,7 @@ public sealed interface BootstrapDecision {
                     .orElse(new Wait("every node is tagged nofailover or out of service"));
         }
         List<NodeObservation> primaries = withData.stream()
-                .filter(report -> report.role() == Role.PRIMARY)
+                .filter(report -> report.role() == ServerRole.PRIMARY)
                 .toList();
         if (primaries.size() != 1) {
             return new Wait("exactly one of the nodes that have a database must be a primary (found "
@@ -120,7 +120,7 @@ public sealed interface BootstrapDecision {
     }
 
     private static boolean hasPrimaryData(NodeObservation report) {
-        return report.role() == Role.PRIMARY && !report.conditions().has(NodeProblem.Type.DATA_MISSING);
+        return report.role() == ServerRole.PRIMARY && !report.conditions().has(NodeProblem.Type.DATA_MISSING);
     }
 
     /**
@@ -163,7 +163,7 @@ public sealed interface BootstrapDecision {
     private static boolean isAhead(NodeObservation standby, NodeObservation primary) {
         boolean isPositionKnown = primary.isPrimary() || primary.wal().stoppedCleanly();
         if (!isPositionKnown
-                || standby.role() != Role.STANDBY
+                || standby.role() != ServerRole.STANDBY
                 || standby.upstream().isPresent()) {
             return false;
         }

@@ -26,6 +26,7 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PendingDataLossCheck;
@@ -479,7 +480,7 @@ public final class FailoverDecider {
                         .filter(failover -> failover.formerPrimary().equals(node))
                         .isPresent());
         if (!mayLose) {
-            return FailoverEvent.NO_DATA_LOSS;
+            return ActiveFailover.NO_DATA_LOSS;
         }
         List<String> risks = after.record().drift().durabilityRisks();
         if (!risks.isEmpty()) {

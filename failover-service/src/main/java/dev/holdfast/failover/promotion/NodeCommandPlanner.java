@@ -15,6 +15,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.ServerRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -142,7 +143,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
     private void resumeUnconfirmedPrimary(List<NodeCommand> commands) {
         conditions
                 .freshReport(conditions.primary())
-                .filter(report -> report.role() == NodeObservation.Role.PRIMARY)
+                .filter(report -> report.role() == ServerRole.PRIMARY)
                 .ifPresent(report -> {
                     if (report.isDown() || !conditions.isInCurrentEpoch(report)) {
                         addResumeCommand(commands, report);
@@ -242,7 +243,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
     private void addPrimaryCommands(List<NodeCommand> commands, NodeObservation report) {
         boolean inOlderEpoch = report.acceptedToken().epoch() < fencingToken().epoch();
         // The server was restarted externally while marked as a standby. Nothing else would make it a primary again.
-        boolean demoted = report.role() == NodeObservation.Role.STANDBY;
+        boolean demoted = report.role() == ServerRole.STANDBY;
         // An agent restarts only once per command, so a server that has exited since then must be resumed instead.
         Optional<MaintenanceTasks.Restart> restart = conditions
                 .record()

@@ -13,13 +13,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Failover")
-class PublicationController {
-
-    private final PublicationQueries queries;
-
-    PublicationController(PublicationQueries queries) {
-        this.queries = queries;
-    }
+record PublicationController(PublicationQueries queries) {
 
     @GetMapping("/publication")
     @Operation(

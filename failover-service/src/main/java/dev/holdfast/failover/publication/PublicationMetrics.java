@@ -8,13 +8,7 @@ import java.util.Locale;
 import java.util.function.DoubleSupplier;
 
 /** Publication metrics, documented in {@code docs/guides/endpoint-publication.md}. */
-final class PublicationMetrics {
-
-    private final MeterRegistry registry;
-
-    PublicationMetrics(MeterRegistry registry) {
-        this.registry = registry;
-    }
+record PublicationMetrics(MeterRegistry registry) {
 
     /** The outcome of an attempt. */
     enum Outcome {

@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.springframework.stereotype.Component;
 
 /** Queries the published endpoints of a cluster. Works on any replica. */
+@Component
 public final class PublicationQueries {
 
     private final ClusterStateStore store;

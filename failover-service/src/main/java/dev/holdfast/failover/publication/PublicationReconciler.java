@@ -19,8 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.stereotype.Component;
 
 /** Runs an {@link EndpointPublisher} for each provider of each cluster. One replica publishes all clusters. */
+@Component
 public final class PublicationReconciler implements Reconciler<PublicationReconciler.Key> {
 
     /** Short enough for records with a TTL of one second. */
@@ -46,53 +48,41 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
     /** Identifies the publication of one cluster to one provider. */
     public record Key(ClusterId cluster, String provider) {}
 
-    private PublicationReconciler(
-            ClusterStateReplica replica,
-            EndpointProviders providers,
-            InstantSource clock,
-            EndpointPublisher.Context context) {
-        this.replica = replica;
-        this.providers = providers;
-        this.clock = clock;
-        this.context = context;
-        this.interval =
-                Collections.min(List.of(ROTATION_INTERVAL, context.timings().resyncInterval()));
-    }
-
-    /**
-     * Returns the controller of publications, which is not started yet. Stopping it leaves the published endpoints
-     * unchanged.
-     *
-     * @param clock drives the rotation of regions with lower weights
-     */
-    public static Controller<Key> controller(
+    public PublicationReconciler(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             EndpointProviders providers,
             PublicationTimings timings,
             InstantSource clock) {
-        PublicationReconciler reconciler = new PublicationReconciler(
-                replica,
-                providers,
-                clock,
-                new EndpointPublisher.Context(
-                        runtime.store(), timings, runtime.nanoClock(), new PublicationMetrics(runtime.meters())));
-        Controller<Key> controller = runtime.newController(
-                new ControllerOptions(
-                        "publication",
-                        ControllerOptions.WORKER_PER_KEY,
-                        timings.leaseDuration(),
-                        timings.retryDelay(),
-                        timings.maxRetryDelay()),
-                reconciler);
+        this.replica = replica;
+        this.providers = providers;
+        this.clock = clock;
+        this.context = new EndpointPublisher.Context(
+                runtime.store(), timings, runtime.nanoClock(), new PublicationMetrics(runtime.meters()));
+        this.interval =
+                Collections.min(List.of(ROTATION_INTERVAL, context.timings().resyncInterval()));
+    }
+
+    @Override
+    public ControllerOptions options() {
+        PublicationTimings timings = context.timings();
+        return new ControllerOptions(
+                "publication",
+                ControllerOptions.WORKER_PER_KEY,
+                timings.leaseDuration(),
+                timings.retryDelay(),
+                timings.maxRetryDelay());
+    }
+
+    @Override
+    public void watch(Controller<Key> controller, ClusterStateReplica replica) {
         controller.refreshKeysOnChange(replica);
         replica.onClusterChange(cluster -> {
             controller.refreshKeys();
-            reconciler.publishers.keySet().stream()
+            publishers.keySet().stream()
                     .filter(key -> key.cluster().equals(cluster))
                     .forEach(controller::wake);
         });
-        return controller;
     }
 
     /** A publication that is no longer declared remains a key until this replica has verified its withdrawal. */
@@ -114,11 +104,6 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
         keys.addAll(declarations.keySet());
         keys.addAll(publishers.keySet());
         return keys;
-    }
-
-    @Override
-    public Optional<String> leaseName(Key key) {
-        return Optional.of("publication");
     }
 
     @Override

@@ -1,7 +1,8 @@
 package dev.holdfast.failover.report;
 
+import dev.holdfast.api.report.ConsistencyCheckResult;
+import dev.holdfast.api.report.FailoverReport;
 import dev.holdfast.failover.availability.AvailabilityRecorder;
-import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.ClusterId;
@@ -22,11 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.springframework.stereotype.Component;
 
 /**
  * Exports failover counts and outage durations from the journal. A failover is counted if it ends while this replica
  * owns the cluster, regardless of which replica ended it. Calls for one cluster must not overlap.
  */
+@Component
 public final class FailoverMetrics implements SignalSource {
 
     /** A failover has about eight events, and rarely more than one failover ends between two updates. */
@@ -125,7 +128,7 @@ public final class FailoverMetrics implements SignalSource {
 
     private void countEndedFailovers(ClusterPrimary stored, Revision countedRevision) {
         List<FailoverReport> reports =
-                store.read(view -> FailoverReportBuilder.read(view, Optional.of(stored.cluster()), MAX_EVENTS));
+                store.read(view -> view.failoverReports(Optional.of(stored.cluster()), MAX_EVENTS));
         reports.stream()
                 .filter(report -> report.endedAt().isPresent())
                 .filter(report -> report.lastRevision().isAfter(countedRevision)

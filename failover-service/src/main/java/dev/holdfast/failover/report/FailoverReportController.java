@@ -3,6 +3,8 @@ package dev.holdfast.failover.report;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.report.FailoverReport;
+import dev.holdfast.api.report.FailoverReportBuilder;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
@@ -31,18 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/failovers", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Failover")
-class FailoverReportController {
-
-    /** A failover has about eight events, so this covers several hundred failovers. */
-    static final int MAX_EVENTS = 4_000;
-
-    private final ClusterStateStore store;
-    private final AvailabilityHistory history;
-
-    FailoverReportController(ClusterStateStore store, AvailabilityHistory history) {
-        this.store = store;
-        this.history = history;
-    }
+record FailoverReportController(ClusterStateStore store, AvailabilityHistory history) {
 
     @ChecksClusterAccess
     @GetMapping
@@ -90,13 +81,13 @@ class FailoverReportController {
         List<FailoverReport> reports = store.read(view -> access.merge(
                 view,
                 cluster,
-                each -> FailoverReportBuilder.read(view, each, MAX_EVENTS),
+                each -> view.failoverReports(each, FailoverReportBuilder.MAX_EVENTS),
                 FailoverReport::firstRevision));
         Map<ClusterId, List<Incident>> incidents = history
                 .incidents(
                         reports.stream().map(FailoverReport::cluster).collect(Collectors.toSet()),
                         Optional.empty(),
-                        MAX_EVENTS)
+                        FailoverReportBuilder.MAX_EVENTS)
                 .stream()
                 .collect(Collectors.groupingBy(Incident::cluster));
         return reports.stream()

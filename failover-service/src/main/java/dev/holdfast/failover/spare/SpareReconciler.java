@@ -13,6 +13,7 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.client.TrafficClient;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -31,8 +32,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Activates and releases the spares of the N+1 clusters that this replica owns. */
+@Component
 public final class SpareReconciler implements Reconciler<ClusterId> {
 
     private static final Logger log = LoggerFactory.getLogger(SpareReconciler.class);
@@ -51,7 +54,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
     private final Map<ClusterId, SpareWebhookDriver> drivers = new ConcurrentHashMap<>();
     private final Map<ClusterId, RequestMonitor> monitors = new ConcurrentHashMap<>();
 
-    private SpareReconciler(
+    public SpareReconciler(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
@@ -67,24 +70,15 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
         this.metrics = new SpareMetrics(runtime.meters());
     }
 
-    /**
-     * Returns the controller of spares, which is not started yet.
-     *
-     * @param gateways supplies the current gateways by address
-     */
-    public static Controller<ClusterId> controller(
-            ReconcilerRuntime runtime,
-            ClusterStateReplica replica,
-            FailoverClients clients,
-            TrafficClient gateways,
-            PrimaryTimings timings,
-            FailoverMetrics metrics) {
-        Controller<ClusterId> controller = runtime.newController(
-                timings.controllerOptions("spare", WORKERS),
-                new SpareReconciler(runtime, replica, clients, gateways, timings, metrics));
+    @Override
+    public ControllerOptions options() {
+        return timings.controllerOptions("spare", WORKERS);
+    }
+
+    @Override
+    public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
         controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
-        return controller;
     }
 
     @Override

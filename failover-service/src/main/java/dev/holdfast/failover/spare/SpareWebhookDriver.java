@@ -25,19 +25,8 @@ import java.util.Optional;
  * Sends the pending webhook requests and calls the pending hooks of one cluster while this replica holds the lease. A
  * replica that takes over repeats them with the same idempotency keys. Not thread-safe.
  */
-final class SpareWebhookDriver implements AutoCloseable {
-
-    private final ClusterId cluster;
-    private final WebhookClient client;
-    private final HookDispatcher dispatcher;
-    private final FailoverMetrics metrics;
-
-    SpareWebhookDriver(ClusterId cluster, WebhookClient client, HookDispatcher dispatcher, FailoverMetrics metrics) {
-        this.cluster = cluster;
-        this.client = client;
-        this.dispatcher = dispatcher;
-        this.metrics = metrics;
-    }
+record SpareWebhookDriver(ClusterId cluster, WebhookClient client, HookDispatcher dispatcher, FailoverMetrics metrics)
+        implements AutoCloseable {
 
     /** Starts the pending work without waiting for it. Propagates store exceptions. */
     void tick(ClusterSnapshot clusterSnapshot, SpareSnapshot snapshot, ReconcileContext context) {

@@ -40,15 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(path = "/api/v1/clusters/{id}/spares", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Spares")
 @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = SparesView.class)))
-class SparesController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-
-    SparesController(ClusterStateStore store, WriteExecutor writes) {
-        this.store = store;
-        this.writes = writes;
-    }
+record SparesController(ClusterStateStore store, WriteExecutor writes) {
 
     @GetMapping
     @Operation(

@@ -11,6 +11,7 @@ import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.storecluster.decision.StoreObservation;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -72,7 +73,7 @@ public final class StoreAgents implements AutoCloseable {
         Set<NodeId> hung = new HashSet<>();
         reports.forEach((node, report) -> {
             Duration uptime = report.clock().reading();
-            if (report.postgres() != NodeObservation.Postgres.UP) {
+            if (report.postgres() != ServerState.UP) {
                 unresponsiveSince.remove(node);
             } else if (uptime.minus(unresponsiveSince.computeIfAbsent(node, _ -> uptime))
                             .abs()

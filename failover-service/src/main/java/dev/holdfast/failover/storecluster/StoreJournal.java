@@ -6,11 +6,9 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,14 +39,13 @@ public final class StoreJournal implements Reconciler<ClusterId> {
         STORE_CHANGED
     }
 
-    private StoreJournal(StoreReconciler source) {
+    public StoreJournal(StoreReconciler source) {
         this.source = source;
     }
 
-    /** Returns the controller, which is not started yet. */
-    public static Controller<ClusterId> controller(ReconcilerRuntime runtime, StoreReconciler source) {
-        return runtime.newController(
-                new ControllerOptions("store-journal", 1, INTERVAL, INTERVAL), new StoreJournal(source));
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("store-journal", 1, INTERVAL, INTERVAL);
     }
 
     @Override

@@ -19,11 +19,9 @@ import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
-import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.web.WriteRequest;
 import java.time.Duration;
@@ -87,10 +85,9 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
         this.refreshAt = nanoClock.getAsLong();
     }
 
-    /** Returns the controller of this reconciler, which is not started yet. */
-    public Controller<ClusterId> controller(ReconcilerRuntime runtime) {
-        return runtime.newController(
-                new ControllerOptions("store-primary", 1, REFRESH_INTERVAL, TICK_INTERVAL, REFRESH_INTERVAL), this);
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("store-primary", 1, REFRESH_INTERVAL, TICK_INTERVAL, REFRESH_INTERVAL);
     }
 
     @Override

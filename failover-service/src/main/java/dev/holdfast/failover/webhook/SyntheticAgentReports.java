@@ -1,8 +1,6 @@
 package dev.holdfast.failover.webhook;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
@@ -12,6 +10,8 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
@@ -78,8 +78,8 @@ public final class SyntheticAgentReports {
         long epoch = record.fencingToken().epoch();
         Optional<LastWebhookCall> call = Optional.ofNullable(calls.get(node));
         if (call.filter(last -> last.isCompleted(WebhookAction.FENCE, epoch)).isPresent()) {
-            return Optional.of(
-                    buildReport(node, Postgres.FENCED, Role.PRIMARY, call.get().fencingToken(), Optional.empty()));
+            return Optional.of(buildReport(
+                    node, ServerState.FENCED, ServerRole.PRIMARY, call.get().fencingToken(), Optional.empty()));
         }
         return node.equals(record.primaryState().primary())
                 ? Optional.of(primaryReport(node, call))
@@ -92,12 +92,12 @@ public final class SyntheticAgentReports {
         if (promotion.map(LastWebhookCall::done).orElseGet(this::isKnownActiveInEpoch)) {
             FencingToken acceptedToken =
                     promotion.map(LastWebhookCall::fencingToken).orElseGet(record::fencingToken);
-            return buildReport(node, Postgres.RUNNING, Role.PRIMARY, acceptedToken, Optional.empty());
+            return buildReport(node, ServerState.RUNNING, ServerRole.PRIMARY, acceptedToken, Optional.empty());
         }
         FencingToken older = new FencingToken(epoch - 1, record.fencingToken().step());
         // An unconfirmed primary may already be active, so it is reported as neither a standby nor a running primary.
-        Postgres state = record.primaryState().confirmed() ? Postgres.RUNNING : Postgres.STOPPED;
-        return buildReport(node, state, Role.PRIMARY, older, Optional.empty());
+        ServerState state = record.primaryState().confirmed() ? ServerState.RUNNING : ServerState.STOPPED;
+        return buildReport(node, state, ServerRole.PRIMARY, older, Optional.empty());
     }
 
     /**
@@ -129,15 +129,16 @@ public final class SyntheticAgentReports {
         if (isHealthy(node)) {
             Optional<NodeId> upstream =
                     !mustRejoin || rejoined ? Optional.of(record.primaryState().primary()) : Optional.empty();
-            return Optional.of(buildReport(node, Postgres.RUNNING, Role.STANDBY, record.fencingToken(), upstream));
+            return Optional.of(
+                    buildReport(node, ServerState.RUNNING, ServerRole.STANDBY, record.fencingToken(), upstream));
         }
         boolean isUnreachable = !mustRejoin
                 || rejoined
                 || call.filter(LastWebhookCall::isBackingOff).isPresent();
         return isUnreachable
                 ? Optional.empty()
-                : Optional.of(
-                        buildReport(node, Postgres.STOPPED, Role.STANDBY, record.fencingToken(), Optional.empty()));
+                : Optional.of(buildReport(
+                        node, ServerState.STOPPED, ServerRole.STANDBY, record.fencingToken(), Optional.empty()));
     }
 
     private boolean isHealthy(NodeId node) {
@@ -149,8 +150,8 @@ public final class SyntheticAgentReports {
 
     /** A promoted node gets a higher timeline than any earlier primary, so that timelines are never confused. */
     private NodeObservation buildReport(
-            NodeId node, Postgres state, Role role, FencingToken acceptedToken, Optional<NodeId> upstream) {
-        boolean isNew = role == Role.PRIMARY && !record.primaryState().confirmed();
+            NodeId node, ServerState state, ServerRole role, FencingToken acceptedToken, Optional<NodeId> upstream) {
+        boolean isNew = role == ServerRole.PRIMARY && !record.primaryState().confirmed();
         int timeline = isNew
                 ? record.primaryState().highestTimeline() + 1
                 : record.primaryState().timeline();
@@ -159,11 +160,13 @@ public final class SyntheticAgentReports {
                 acceptedToken,
                 state,
                 role,
-                state == Postgres.RUNNING && role == Role.STANDBY ? Promotable.DETACHED : Promotable.NO,
+                state == ServerState.RUNNING && role == ServerRole.STANDBY ? Promotable.DETACHED : Promotable.NO,
                 new NodeObservation.WalEnd(
-                        state == Postgres.FENCED, new WalPosition(timeline, Lsn.ZERO), Lsn.ZERO, Optional.empty()),
+                        state == ServerState.FENCED, new WalPosition(timeline, Lsn.ZERO), Lsn.ZERO, Optional.empty()),
                 upstream,
-                state == Postgres.RUNNING && role == Role.PRIMARY ? Optional.of(NO_STANDBYS) : Optional.empty(),
+                state == ServerState.RUNNING && role == ServerRole.PRIMARY
+                        ? Optional.of(NO_STANDBYS)
+                        : Optional.empty(),
                 NO_CLOCK,
                 DataLossExposure.NONE,
                 NodeObservation.MaintenanceState.NONE,

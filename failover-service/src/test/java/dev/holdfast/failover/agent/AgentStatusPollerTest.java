@@ -13,13 +13,13 @@ import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,7 @@ class AgentStatusPollerTest {
         poller.recordReport(
                 report("one", 7, Duration.ofSeconds(10), PostgresState.RUNNING), advanceClockTo(Duration.ofSeconds(2)));
 
-        assertThat(latestReport().postgres()).isEqualTo(Postgres.CRASHED);
+        assertThat(latestReport().postgres()).isEqualTo(ServerState.CRASHED);
         assertThat(changeCount).hasValue(1);
     }
 
@@ -100,11 +100,11 @@ class AgentStatusPollerTest {
                 report("one", 800, Duration.ofHours(9), PostgresState.RUNNING), advanceClockTo(Duration.ofSeconds(1)));
         poller.recordReport(
                 report("two", 1, Duration.ofSeconds(1), PostgresState.STOPPED), advanceClockTo(Duration.ofSeconds(2)));
-        assertThat(latestReport().postgres()).isEqualTo(Postgres.STOPPED);
+        assertThat(latestReport().postgres()).isEqualTo(ServerState.STOPPED);
 
         poller.recordReport(
                 report("one", 801, Duration.ofHours(9), PostgresState.RUNNING), advanceClockTo(Duration.ofSeconds(1)));
-        assertThat(latestReport().postgres()).isEqualTo(Postgres.STOPPED);
+        assertThat(latestReport().postgres()).isEqualTo(ServerState.STOPPED);
     }
 
     @Test
@@ -112,7 +112,7 @@ class AgentStatusPollerTest {
         poller.recordReport(
                 report("one", 1, Duration.ofSeconds(1), PostgresState.RUNNING), advanceClockTo(Duration.ofSeconds(1)));
 
-        assertThat(latestReport().postgres()).isEqualTo(Postgres.UP);
+        assertThat(latestReport().postgres()).isEqualTo(ServerState.UP);
     }
 
     @Test

@@ -12,9 +12,9 @@ import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReportUpdate;
 import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import java.io.ByteArrayInputStream;
@@ -125,7 +125,7 @@ class ReportStreamTest {
 
         deliver(new ReportUpdate(sequence.incrementAndGet(), checkedAt, Optional.empty()));
 
-        assertThat(latest().postgres()).isEqualTo(Postgres.FENCED);
+        assertThat(latest().postgres()).isEqualTo(ServerState.FENCED);
     }
 
     @Test

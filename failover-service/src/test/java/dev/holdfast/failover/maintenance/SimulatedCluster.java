@@ -202,7 +202,6 @@ public final class SimulatedCluster {
                         (cluster, request) -> Optional.empty()),
                 TIMINGS,
                 Runnable::run,
-                time::nanos,
                 meters);
         ReconcilerRuntime runtime = new ReconcilerRuntime(store, store, holder, time::nanos, meters);
         return runtime.newController(
@@ -210,7 +209,11 @@ public final class SimulatedCluster {
                 new OperationEngine(
                         runtime,
                         () -> store.read(StateView::revision),
-                        new OperationEngine.Options("failover-service", TIMINGS.tickInterval(), RESUME_GRACE),
+                        new OperationEngine.Options(
+                                new ControllerOptions("operations", 1),
+                                "failover-service",
+                                TIMINGS.tickInterval(),
+                                RESUME_GRACE),
                         actions.handlers(TIMEOUTS)));
     }
 

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.report.ConsistencyCheckResult;
+import dev.holdfast.api.report.ConsistencyCheckResult.Outcome;
+import dev.holdfast.api.report.ConsistencyFindings;
+import dev.holdfast.api.report.MemberState;
 import dev.holdfast.failover.agent.AgentClientFactory;
-import dev.holdfast.failover.consistency.ConsistencyCheckResult;
-import dev.holdfast.failover.consistency.ConsistencyCheckResult.Outcome;
-import dev.holdfast.failover.consistency.ConsistencyFindings;
-import dev.holdfast.failover.consistency.MemberState;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -17,6 +16,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.ServerRole;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ class ConsistencyReconcilerTest {
         assertThat(findings.members().stream().filter(MemberState::following)).hasSize(1);
         assertThat(findings.members().stream()
                         .filter(member ->
-                                member.role().filter(Role.PRIMARY::equals).isPresent()))
+                                member.role().filter(ServerRole.PRIMARY::equals).isPresent()))
                 .singleElement()
                 .satisfies(member ->
                         assertThat(member.position().orElseThrow().timeline()).isEqualTo(2));

@@ -7,6 +7,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,13 +37,18 @@ record ControllerReplica(ReconcilerRuntime runtime, ClusterStateReplica cache, C
                 clusters.store, clusters.store, UUID.randomUUID().toString(), System::nanoTime, registry);
         ClusterStateReplica cache = new ClusterStateReplica(
                 clusters.store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        Controller<ClusterId> controller = PrimaryReconciler.controller(
+        Controller<ClusterId> controller = TestControllers.of(
                 runtime,
                 cache,
-                new FailoverClients(agents, clusters.web, executor),
-                timings,
-                new FailoverMetrics(
-                        registry, clusters.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
+                (owner, state) -> new PrimaryReconciler(
+                        owner,
+                        state,
+                        new FailoverClients(agents, clusters.web, executor),
+                        timings,
+                        new FailoverMetrics(
+                                registry,
+                                clusters.store,
+                                new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
         cache.start();
         controller.start();
         return new ControllerReplica(runtime, cache, controller);

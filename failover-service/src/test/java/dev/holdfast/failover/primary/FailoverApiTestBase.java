@@ -13,7 +13,9 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.Controllers;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
@@ -21,11 +23,13 @@ import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -37,7 +41,6 @@ import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.bean.override.convention.TestBean;
-import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.ResultActions;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -54,6 +57,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 @AutoConfigureMockMvc
 @ActiveProfiles(FailoverApiTestBase.PROFILE)
 @Import(FailoverApiTestBase.InMemoryStoreConfiguration.class)
+@Tag("integration")
 public abstract class FailoverApiTestBase {
 
     /** The Spring profile in which features replace their clients by fakes. */
@@ -84,12 +88,6 @@ public abstract class FailoverApiTestBase {
         return CLUSTERS.agentClients;
     }
 
-    @MockitoBean(name = "primaryReconciler")
-    private Controller<ClusterId> primaries;
-
-    @MockitoBean(name = "spareReconciler")
-    private Controller<ClusterId> spares;
-
     @Autowired
     public MockMvc mvc;
 
@@ -97,7 +95,7 @@ public abstract class FailoverApiTestBase {
     private ClusterStateReplica replica;
 
     @Autowired
-    private List<Controller<?>> controllers;
+    public Controllers controllers;
 
     private Controller<ClusterId> reconciler;
     public ClusterId db;
@@ -117,21 +115,30 @@ public abstract class FailoverApiTestBase {
     @BeforeEach
     public void declareCluster() {
         // Their writes would change the revision at any time, and tests assert that a rejected request leaves it alone.
-        controllers.forEach(Controller::stop);
+        controllers.stop();
         db = CLUSTERS.declare("db" + CLUSTER_COUNTER.incrementAndGet());
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        reconciler = PrimaryReconciler.controller(
+        reconciler = TestControllers.of(
                 new ReconcilerRuntime(CLUSTERS.store, CLUSTERS.store, "test", System::nanoTime, registry),
                 replica,
-                new FailoverClients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
-                new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
-                new FailoverMetrics(
-                        registry, CLUSTERS.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
+                (owner, state) -> new PrimaryReconciler(
+                        owner,
+                        state,
+                        new FailoverClients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
+                        new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
+                        new FailoverMetrics(
+                                registry,
+                                CLUSTERS.store,
+                                new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
     }
 
     /** Runs the other controllers in the background until the next test starts. */
     public void startControllers() {
-        controllers.forEach(Controller::start);
+        controllers.byName().forEach((name, controller) -> {
+            if (!Set.of("primary", "spare").contains(name)) {
+                controller.start();
+            }
+        });
     }
 
     @AfterEach

@@ -8,6 +8,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Leases;
@@ -68,13 +69,18 @@ final class FaultInjectingReplica implements AutoCloseable {
                 address -> withFaultInjection(AgentApi.class, clusters.agentClients.clientFor(address));
         Leases leases = withFaultInjection(Leases.class, restart.wrap(Leases.class, clusters.store));
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        controller = PrimaryReconciler.controller(
+        controller = TestControllers.of(
                 new ReconcilerRuntime(store, leases, name, System::nanoTime, registry),
                 cache,
-                new FailoverClients(factory, clusters.web, executor),
-                timings,
-                new FailoverMetrics(
-                        registry, clusters.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
+                (owner, state) -> new PrimaryReconciler(
+                        owner,
+                        state,
+                        new FailoverClients(factory, clusters.web, executor),
+                        timings,
+                        new FailoverMetrics(
+                                registry,
+                                clusters.store,
+                                new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
         cache.start();
         controller.start();
     }

@@ -251,9 +251,12 @@ class PoolerSwitchoverIT {
     }
 
     private PoolerReconciler startResumer() {
-        PoolerReconciler reconciler = new PoolerReconciler(replica.runtime(), replica.cache(), SecretFiles.NONE);
-        Controller<ClusterId> controller =
-                reconciler.newController(ControllerReplica.TIMINGS.controllerOptions("poolers", 1));
+        PoolerReconciler reconciler = new PoolerReconciler(
+                replica.runtime(),
+                replica.cache(),
+                ControllerReplica.TIMINGS.controllerOptions("poolers", 1),
+                SecretFiles.NONE);
+        Controller<ClusterId> controller = replica.runtime().newController(reconciler, replica.cache());
         controller.start();
         running.push(controller::stop);
         return reconciler;

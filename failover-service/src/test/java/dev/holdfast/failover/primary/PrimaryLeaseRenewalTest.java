@@ -183,6 +183,11 @@ class PrimaryLeaseRenewalTest {
     private String reconcile(ClusterState cache) {
         Reconciler<ClusterId> once = new Reconciler<>() {
             @Override
+            public ControllerOptions options() {
+                return new ControllerOptions("test", 1, Duration.ofMinutes(1), Duration.ofSeconds(1));
+            }
+
+            @Override
             public Set<ClusterId> keys() {
                 return Set.of(DB);
             }
@@ -202,7 +207,7 @@ class PrimaryLeaseRenewalTest {
         };
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         new ReconcilerRuntime(clusters.store, clusters.store, "test", () -> System.nanoTime() + pausedNanos, registry)
-                .newController(new ControllerOptions("test", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)), once)
+                .newController(once)
                 .runOnce();
         String outcome = Objects.requireNonNull(registry.get("holdfast.controller.reconciliations")
                 .timer()

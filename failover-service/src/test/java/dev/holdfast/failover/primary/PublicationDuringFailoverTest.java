@@ -11,6 +11,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.TestControllers;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -38,13 +39,19 @@ class PublicationDuringFailoverTest {
         clusters.declare(DB.value());
         ControllerReplica replica =
                 ControllerReplica.start(clusters, clusters.agentClients, executor, new SimpleMeterRegistry());
-        Controller<PublicationReconciler.Key> publication = PublicationReconciler.controller(
+        Controller<PublicationReconciler.Key> publication = TestControllers.of(
                 replica.runtime(),
                 replica.cache(),
-                _ -> List.of(provider),
-                new PublicationTimings(
-                        Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofSeconds(2)),
-                InstantSource.system());
+                (owner, state) -> new PublicationReconciler(
+                        owner,
+                        state,
+                        _ -> List.of(provider),
+                        new PublicationTimings(
+                                Duration.ofSeconds(30),
+                                Duration.ofMillis(50),
+                                Duration.ofMillis(200),
+                                Duration.ofSeconds(2)),
+                        InstantSource.system()));
         publication.start();
         running.add(publication::stop);
         running.add(replica);

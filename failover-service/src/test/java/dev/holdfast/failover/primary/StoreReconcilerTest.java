@@ -93,8 +93,8 @@ class StoreReconcilerTest {
         assertThat(first.reconciler.signals())
                 .anyMatch(signal -> signal.summary().contains(A + " has an unreachable agent"));
         clusters.store.endOutage();
-        StoreJournal.controller(runtime, first.reconciler).runOnce();
-        StoreJournal.controller(runtime, second.reconciler).runOnce();
+        runtime.newController(new StoreJournal(first.reconciler)).runOnce();
+        runtime.newController(new StoreJournal(second.reconciler)).runOnce();
         JournalFilter filter = JournalFilter.of(Set.of(StoreJournal.Event.STORE_CHANGED), Optional.empty());
         List<JournalEvent> journal = clusters.store.read(view -> view.journal(filter, Optional.empty(), 1000));
         assertThat(journal)
@@ -263,7 +263,7 @@ class StoreReconcilerTest {
                 clusters::now,
                 System::nanoTime);
         final StoreReconciler reconciler = new StoreReconciler(register, agents, () -> nanos);
-        final Controller<ClusterId> controller = reconciler.controller(runtime);
+        final Controller<ClusterId> controller = runtime.newController(reconciler);
 
         StoreRecord record() {
             return reconciler.status().record().orElseThrow();

@@ -9,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -25,6 +23,8 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.List;
@@ -246,7 +246,7 @@ class AsyncDecisionsTest {
                 .contains(new NodeCommand.Fence(
                         B, failoverScenario.record.fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
 
-        failoverScenario.reportStopped(B, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportStopped(B, ServerRole.PRIMARY, ServerState.FENCED, false, 0, 0);
         failoverScenario.reportDetached(C, 1, 100);
         assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(C);
     }
@@ -265,7 +265,7 @@ class AsyncDecisionsTest {
         failoverScenario.decide();
         failoverScenario.advanceClock(LEASE.plus(MARGIN).plus(FailoverScenario.FENCE));
         assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
-        failoverScenario.reportStopped(B, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        failoverScenario.reportStopped(B, ServerRole.PRIMARY, ServerState.STARTING, false, 0, 0);
         failoverScenario.reportDisconnected(C, 1, 100);
         failoverScenario.advanceClock(FailoverScenario.FENCE);
         return failoverScenario;
@@ -312,12 +312,12 @@ class AsyncDecisionsTest {
     void fencesCrashedPrimaryWithoutWaitingForLease() {
         FailoverScenario failoverScenario = leased();
         failoverScenario.markUnreachable(C);
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 0, 0);
         FailoverDecision started = failoverScenario.decide();
         assertThat(started.commands())
                 .containsExactly(new NodeCommand.Fence(
                         A, failoverScenario.record.fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 0, 0);
         assertThat(failoverScenario.decide().commands())
                 .contains(detach(failoverScenario, B), detach(failoverScenario, C));
         failoverScenario.reportDetached(B, 1, 100);
@@ -342,7 +342,7 @@ class AsyncDecisionsTest {
     void switchoverRequiresFinalPositionOfPrimary() {
         FailoverScenario failoverScenario = switchingOver();
         failoverScenario.reportDetached(B, 1, 100);
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 120);
         assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
         failoverScenario.reportDetached(B, 1, 120);
         assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(B);
@@ -361,7 +361,7 @@ class AsyncDecisionsTest {
     @Test
     void abortsSwitchoverAfterUncleanShutdown() {
         FailoverScenario failoverScenario = switchingOver();
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 1, 0);
         assertSwitchoverAborted(failoverScenario);
     }
 
@@ -369,7 +369,7 @@ class AsyncDecisionsTest {
     void abortedSwitchoverDoesNotWaitUntilLeaseIsDueForRenewal() {
         FailoverScenario failoverScenario = switchingOver();
         failoverScenario.exposure = new DataLossExposure(Optional.of(LEASE), Optional.empty(), List.of());
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 1, 0);
 
         assertThat(failoverScenario.decide().commands()).hasAtLeastOneElementOfType(NodeCommand.Lease.class);
     }
@@ -377,7 +377,7 @@ class AsyncDecisionsTest {
     @Test
     void abortsSwitchoverWhenAllCandidatesDetachedTooEarly() {
         FailoverScenario failoverScenario = switchingOver();
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 120);
         failoverScenario.reportDetached(B, 1, 100);
         assertThat(failoverScenario.decide().commands()).containsExactly(detach(failoverScenario, C));
         failoverScenario.reportDetached(C, 1, 110);
@@ -387,7 +387,7 @@ class AsyncDecisionsTest {
     @Test
     void doesNotAbortSwitchoverBeforeCandidateReports() {
         FailoverScenario failoverScenario = switchingOver();
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 120);
         failoverScenario.reportDetached(C, 1, 100);
         failoverScenario.reports.remove(B);
         assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
@@ -402,7 +402,7 @@ class AsyncDecisionsTest {
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.REPOINTING);
         assertThat(decision.record().primaryState().primary()).isEqualTo(A);
         failoverScenario.exposure = new DataLossExposure(Optional.of(LEASE), Optional.empty(), List.of());
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 1, 0);
         assertThat(failoverScenario.decide().commands())
                 .contains(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }

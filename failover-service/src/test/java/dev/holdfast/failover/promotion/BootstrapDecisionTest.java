@@ -6,14 +6,14 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.NodeCommand;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class BootstrapDecisionTest {
     @Test
     void startsStoppedPrimaryWithRepeatableCommand() {
         failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(7, 40));
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 1, 100);
 
         assertThat(decide().command()).contains(new NodeCommand.Resume(A, new FencingToken(7, 40)));
     }
@@ -57,23 +57,24 @@ class BootstrapDecisionTest {
     @Test
     void adoptsCleanlyStoppedPrimaryOnOperatorRequest() {
         failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(7, 40));
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 100);
         assertThat(adoptedRecord(decideAdoption()).primaryState().primary()).isEqualTo(A);
 
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 0, 0);
         assertThat(decideAdoption()).isInstanceOf(BootstrapDecision.Wait.class);
     }
 
     @Test
     void createsNoDatabaseWhileDataOfANodeIsMissing() {
         List.of(A, B, FailoverScenario.C)
-                .forEach(node -> failoverScenario.reportStopped(node, Role.STANDBY, Postgres.ABSENT, false, 0, 0));
+                .forEach(node ->
+                        failoverScenario.reportStopped(node, ServerRole.STANDBY, ServerState.ABSENT, false, 0, 0));
         assertThat(decide()).isInstanceOf(BootstrapDecision.Create.class);
 
         failoverScenario.withNodeConditions(
                 NodeConditions.NONE.withProblems(
                         List.of(new NodeProblem(NodeProblem.Type.DATA_MISSING, "is unmounted"))),
-                () -> failoverScenario.reportStopped(B, Role.STANDBY, Postgres.ABSENT, false, 0, 0));
+                () -> failoverScenario.reportStopped(B, ServerRole.STANDBY, ServerState.ABSENT, false, 0, 0));
 
         assertThat(decide())
                 .isInstanceOfSatisfying(
@@ -87,7 +88,7 @@ class BootstrapDecisionTest {
         failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(7, 40));
         failoverScenario.exposure = new DataLossExposure(
                 Optional.of(Duration.ZERO), Optional.empty(), List.of(), List.of(), NodeConditions.NONE);
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 0, 0);
 
         assertThat(decide().command()).contains(new NodeCommand.Release(A, new FencingToken(7, 40)));
     }
@@ -101,7 +102,7 @@ class BootstrapDecisionTest {
         assertThat(decideAdoption())
                 .isInstanceOf(adopts ? BootstrapDecision.Adopt.class : BootstrapDecision.Wait.class);
 
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 100);
         assertThat(decide()).isInstanceOf(adopts ? BootstrapDecision.Start.class : BootstrapDecision.Wait.class);
     }
 

@@ -14,6 +14,8 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +85,7 @@ class DegradeTest {
         assertThat(requestDegrade().hasChanges())
                 .as("only the standby's agent is lost")
                 .isFalse();
-        failoverScenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.CRASHED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 0, 0);
         assertThat(requestDegrade().rejection()).map(Rejection::code).contains(Rejection.Code.PRIMARY_UNHEALTHY);
         assertThat(failoverScenario.record.primaryState().guaranteed()).isEqualTo(ONLY_B);
     }

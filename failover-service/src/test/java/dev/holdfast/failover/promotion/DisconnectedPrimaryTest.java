@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -66,7 +68,7 @@ class DisconnectedPrimaryTest {
 
     @Test
     void isKeptIfItsAgentIsSlowWhileStartingIt() {
-        scenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.STARTING, false, 1, 100);
+        scenario.reportStopped(A, ServerRole.PRIMARY, ServerState.STARTING, false, 1, 100);
         markOverdue(A);
 
         assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);

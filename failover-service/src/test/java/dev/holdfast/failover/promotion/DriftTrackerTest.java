@@ -7,13 +7,14 @@ import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
-import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.replication.PendingDataLossCheck;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +126,7 @@ class DriftTrackerTest {
         primaryReports(100, weakened(true));
         failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
         failoverScenario.decide();
-        failoverScenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.FENCED, true, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 100);
 
         assertThat(lossOfPromotion()).isEqualTo("no acknowledged write");
     }

@@ -10,8 +10,6 @@ import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -22,6 +20,8 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState.TimelineStart;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -167,10 +167,10 @@ class FailoverDeciderTest {
         FailoverScenario failoverScenario = new FailoverScenario();
         failoverScenario.policy =
                 FailoverScenario.policy(FailoverPolicy.Durability.QUORUM, FailoverPolicy.OnCrash.RESTART);
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 1, 100);
         assertThat(failoverScenario.decide().commands()).contains(failoverScenario.resumeCommand(100));
         FailoverScenario alone = new FailoverScenario();
-        alone.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
+        alone.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 1, 100);
         alone.markUnreachable(B);
         FailoverDecision decision = alone.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
@@ -305,7 +305,7 @@ class FailoverDeciderTest {
         FailoverScenario failoverScenario = new FailoverScenario();
         failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
         failoverScenario.decide();
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 120);
         failoverScenario.request = Optional.of(new OperatorRequest.Cancel(2, "alice"));
         FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.REPOINTING);
@@ -519,7 +519,7 @@ class FailoverDeciderTest {
         forced.advanceClock(FailoverScenario.FENCE);
         scenarios.add(forced);
         FailoverScenario abrupt = AsyncDecisionsTest.switchingOver();
-        abrupt.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        abrupt.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 1, 0);
         scenarios.add(abrupt);
         FailoverScenario alone = new FailoverScenario().failPrimary();
         alone.decide();

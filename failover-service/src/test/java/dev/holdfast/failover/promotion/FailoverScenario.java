@@ -6,8 +6,6 @@ import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
@@ -22,6 +20,8 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,8 +116,8 @@ final class FailoverScenario {
     void reportPrimary(NodeId node, int timeline, long flushLsn, Sender sender) {
         report(
                 node,
-                Postgres.RUNNING,
-                Role.PRIMARY,
+                ServerState.RUNNING,
+                ServerRole.PRIMARY,
                 Promotable.NO,
                 false,
                 timeline,
@@ -131,8 +131,8 @@ final class FailoverScenario {
         NodeObservation report = java.util.Objects.requireNonNull(reports.get(node));
         report(
                 node,
-                Postgres.RUNNING,
-                Role.PRIMARY,
+                ServerState.RUNNING,
+                ServerRole.PRIMARY,
                 Promotable.NO,
                 false,
                 report.position().timeline(),
@@ -144,8 +144,8 @@ final class FailoverScenario {
     void reportFollowing(NodeId node, NodeId upstream, int timeline, long flushLsn) {
         report(
                 node,
-                Postgres.RUNNING,
-                Role.STANDBY,
+                ServerState.RUNNING,
+                ServerRole.STANDBY,
                 Promotable.NO,
                 false,
                 timeline,
@@ -170,8 +170,8 @@ final class FailoverScenario {
     private void reportStandby(NodeId node, Promotable promotable, int timeline, long flushLsn) {
         report(
                 node,
-                Postgres.RUNNING,
-                Role.STANDBY,
+                ServerState.RUNNING,
+                ServerRole.STANDBY,
                 promotable,
                 false,
                 timeline,
@@ -180,15 +180,15 @@ final class FailoverScenario {
                 Optional.empty());
     }
 
-    void reportStopped(NodeId node, Role role, Postgres state, boolean cleanly, int timeline, long flushLsn) {
+    void reportStopped(NodeId node, ServerRole role, ServerState state, boolean cleanly, int timeline, long flushLsn) {
         report(node, state, role, Promotable.NO, cleanly, timeline, flushLsn, Optional.empty(), Optional.empty());
     }
 
     /** Creates a report with the stored record's fencing token. */
     private void report(
             NodeId node,
-            Postgres state,
-            Role role,
+            ServerState state,
+            ServerRole role,
             Promotable promotable,
             boolean cleanly,
             int timeline,
@@ -328,7 +328,7 @@ final class FailoverScenario {
         failoverScenario.verification = Optional.of(
                 new WriteVerification(failoverScenario.record.fencingToken().epoch(), true, "read back"));
         // A synchronous standby that is reachable but not yet following.
-        failoverScenario.reportStopped(A, Role.STANDBY, Postgres.STARTING, false, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.STANDBY, ServerState.STARTING, false, 1, 100);
         failoverScenario.decide();
         return failoverScenario;
     }

@@ -12,6 +12,8 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,7 +50,7 @@ class MembershipTest {
     @Test
     void newStandbyJoinsQuorumOnlyAfterCatchingUp() {
         failoverScenario.members.add(FailoverScenario.member(D));
-        failoverScenario.reportStopped(D, NodeObservation.Role.STANDBY, NodeObservation.Postgres.ABSENT, false, 0, 0);
+        failoverScenario.reportStopped(D, ServerRole.STANDBY, ServerState.ABSENT, false, 0, 0);
         FailoverDecision declared = failoverScenario.decide();
         assertThat(declared.commands())
                 .contains(new NodeCommand.Follow(D, declared.record().fencingToken(), A));

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -19,6 +17,8 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.Objects;
@@ -112,8 +112,8 @@ class NodeMaintenancePlannerTest {
 
     @Test
     void reinitializesBrokenStandbyImmediately() {
-        failoverScenario.reportStopped(B, Role.STANDBY, Postgres.CRASHED, false, 1, 90);
-        failoverScenario.reportStopped(C, Role.STANDBY, Postgres.CRASHED, false, 1, 90);
+        failoverScenario.reportStopped(B, ServerRole.STANDBY, ServerState.CRASHED, false, 1, 90);
+        failoverScenario.reportStopped(C, ServerRole.STANDBY, ServerState.CRASHED, false, 1, 90);
 
         FailoverDecision requested = reinitialize(C);
 
@@ -158,7 +158,7 @@ class NodeMaintenancePlannerTest {
     void rejectsReinitializingDuringRecoveryWhilePrimaryIsDown() {
         FailoverScenario recovering = FailoverScenario.recovering();
         recovering.policy = FailoverScenario.policy(FailoverPolicy.Durability.QUORUM, FailoverPolicy.OnCrash.RESTART);
-        recovering.reportStopped(B, Role.PRIMARY, Postgres.CRASHED, false, 2, 110);
+        recovering.reportStopped(B, ServerRole.PRIMARY, ServerState.CRASHED, false, 2, 110);
         recovering.reportDisconnected(C, 2, 110);
         recovering.request = Optional.of(new OperatorRequest.Reinitialize(
                 recovering.record.fencingToken().epoch(), "alice", C, ""));
@@ -171,7 +171,7 @@ class NodeMaintenancePlannerTest {
 
     @Test
     void discardsCloneTaskOfDeletedNode() {
-        failoverScenario.reportStopped(C, Role.STANDBY, Postgres.CRASHED, false, 1, 90);
+        failoverScenario.reportStopped(C, ServerRole.STANDBY, ServerState.CRASHED, false, 1, 90);
         reinitialize(C);
         failoverScenario.members.removeIf(member -> member.id().equals(C));
 
@@ -187,7 +187,7 @@ class NodeMaintenancePlannerTest {
         assertThat(restart(C).commands())
                 .containsOnlyOnce(new NodeCommand.Restart(C, failoverScenario.record.fencingToken(), "one"));
 
-        failoverScenario.reportStopped(C, Role.STANDBY, Postgres.STOPPED, false, 1, 100);
+        failoverScenario.reportStopped(C, ServerRole.STANDBY, ServerState.STOPPED, false, 1, 100);
         failoverScenario.reportPrimary(A, 1, 100, ANY_1_OF_B);
         FailoverDecision down = failoverScenario.decide();
         assertThat(down.commands()).anyMatch(nodeCommand -> nodeCommand instanceof NodeCommand.Restart);
@@ -219,7 +219,7 @@ class NodeMaintenancePlannerTest {
     @Test
     void keepsRestartingPrimaryWhileAgentIsReachable() {
         restart(A);
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.STOPPED, true, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.STOPPED, true, 1, 100);
         failoverScenario.verdict = HealthStatus.UNHEALTHY;
 
         FailoverDecision down = failoverScenario.decide();
@@ -238,7 +238,7 @@ class NodeMaintenancePlannerTest {
     @Test
     void replacesPrimaryAfterRestartTimeout() {
         restart(A);
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.STOPPED, true, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.STOPPED, true, 1, 100);
         failoverScenario.advanceClock(TIMEOUT);
 
         FailoverDecision late = failoverScenario.decide();

@@ -21,6 +21,8 @@ import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.state.ClusterState;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +111,7 @@ class NodeProblemTest {
 
     @Test
     void isNotReadyWithoutRecentReportOfRunningPrimary() {
-        scenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.UP, false, 0, 0);
+        scenario.reportStopped(A, ServerRole.PRIMARY, ServerState.UP, false, 0, 0);
         assertThat(scenario.readiness().status()).isEqualTo(Status.AT_RISK);
 
         scenario.reports.computeIfPresent(
@@ -133,7 +135,7 @@ class NodeProblemTest {
         NodeConditions failing = problem(NodeProblem.Type.AUDIT_FAILED);
         scenario.withNodeConditions(failing, () -> scenario.reportPrimary(A, 1, 100, ANY_1));
         scenario.decide();
-        scenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.CRASHED, false, 0, 0);
+        scenario.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 0, 0);
         scenario.decide();
         scenario.reportDetached(B, 1, 100);
         scenario.reportDetached(FailoverScenario.C, 1, 100);
@@ -170,7 +172,7 @@ class NodeProblemTest {
     void rolloutIsNotDoneWhileAServerCannotBeQueried() {
         scenario.parameters = Map.of("work_mem", "8MB");
         scenario.decide();
-        scenario.reportStopped(B, NodeObservation.Role.STANDBY, NodeObservation.Postgres.UP, false, 0, 0);
+        scenario.reportStopped(B, ServerRole.STANDBY, ServerState.UP, false, 0, 0);
         scenario.members.forEach(member -> reportParameters(member.id(), Optional.empty()));
         assertThat(scenario.decide()
                         .record()

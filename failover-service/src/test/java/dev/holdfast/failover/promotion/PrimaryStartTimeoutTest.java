@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
@@ -17,6 +15,8 @@ import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,13 +35,13 @@ class PrimaryStartTimeoutTest {
     private final FailoverScenario failoverScenario = new FailoverScenario();
 
     private void crash() {
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 0, 0);
         failoverScenario.reportDisconnected(B, 1, 100);
         failoverScenario.reportDisconnected(C, 1, 100);
     }
 
     private void startRecovery() {
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.STARTING, false, 0, 0);
     }
 
     private FailoverDecision decideAfter(Duration time) {
@@ -102,7 +102,7 @@ class PrimaryStartTimeoutTest {
     /** This happens when the server has reached its connection limit. */
     @Test
     void doesNotApplyToServerThatIsUpButUnresponsive() {
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.UP, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.UP, false, 0, 0);
         failoverScenario.reportDisconnected(B, 1, 100);
         failoverScenario.reportDisconnected(C, 1, 100);
         assertThat(failoverScenario.decide().hasChanges()).isFalse();
@@ -147,7 +147,7 @@ class PrimaryStartTimeoutTest {
     void doesNotInterruptRecoveryIfAnyNodeReportsExcessiveLag(String witness) {
         FailoverScenario async = AsyncDecisionsTest.leased();
         async.exposure = exposureWithKnownLsn(witness.equals("a"));
-        async.reportStopped(A, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        async.reportStopped(A, ServerRole.PRIMARY, ServerState.STARTING, false, 0, 0);
         async.exposure = exposureWithKnownLsn(witness.equals("b"));
         async.reportDisconnected(B, 1, 100);
         async.exposure = DataLossExposure.NONE;
@@ -172,21 +172,21 @@ class PrimaryStartTimeoutTest {
     @Test
     void resetsAfterAbortedFailoverInterruptsRecovery() {
         FailoverScenario async = AsyncDecisionsTest.leased();
-        async.reportStopped(A, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        async.reportStopped(A, ServerRole.PRIMARY, ServerState.STARTING, false, 0, 0);
         async.reportDisconnected(B, 1, 100);
         async.reportDisconnected(C, 1, 100);
         async.decide();
         async.advanceClock(START_TIMEOUT);
         assertThat(async.decide().commands())
                 .contains(new NodeCommand.Fence(A, async.record.fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
-        async.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        async.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 0, 0);
         async.markUnreachable(B);
         async.markUnreachable(C);
         async.decide();
         async.advanceClock(Duration.ofMinutes(1));
         assertThat(types(async.decide())).contains(EventType.FAILOVER_ABORTED);
 
-        async.reportStopped(A, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        async.reportStopped(A, ServerRole.PRIMARY, ServerState.STARTING, false, 0, 0);
         async.reportDisconnected(B, 1, 100);
         async.reportDisconnected(C, 1, 100);
         async.advanceClock(START_TIMEOUT.minusMillis(1));

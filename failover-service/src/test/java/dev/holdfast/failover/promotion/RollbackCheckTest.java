@@ -9,8 +9,6 @@ import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
@@ -21,6 +19,8 @@ import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ class RollbackCheckTest {
     @BeforeEach
     void crashEveryNode() {
         failoverScenario.policy = FailoverScenario.policy(Durability.QUORUM, OnCrash.RESTART);
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.CRASHED, false, 0, 0);
         failoverScenario.markUnreachable(B);
         failoverScenario.markUnreachable(C);
     }
@@ -53,7 +53,7 @@ class RollbackCheckTest {
     @Test
     void startsThePrimaryOnlyAfterAStandbyHasReportedItsPosition() {
         assertThat(resumeCommands()).isEmpty();
-        failoverScenario.reportStopped(B, Role.STANDBY, Postgres.STARTING, false, 0, 0);
+        failoverScenario.reportStopped(B, ServerRole.STANDBY, ServerState.STARTING, false, 0, 0);
         assertThat(resumeCommands()).isEmpty();
 
         failoverScenario.reportDisconnected(B, 1, 150);
@@ -73,20 +73,20 @@ class RollbackCheckTest {
 
     @Test
     void doesNotWaitForStandbysThatHaveNoData() {
-        failoverScenario.reportStopped(B, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
+        failoverScenario.reportStopped(B, ServerRole.STANDBY, ServerState.ABSENT, false, 0, 0);
         assertThat(resumeCommands()).as("c may be ahead").isEmpty();
-        failoverScenario.reportStopped(C, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
+        failoverScenario.reportStopped(C, ServerRole.STANDBY, ServerState.ABSENT, false, 0, 0);
 
         assertThat(resumeCommands()).containsExactly(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }
 
     @Test
     void doesNotWaitForeverForAStandbyThatCannotStart() {
-        failoverScenario.reportStopped(C, Role.STANDBY, Postgres.FENCED, false, 0, 0);
-        reportDownFor(B, Postgres.STARTING, 9);
+        failoverScenario.reportStopped(C, ServerRole.STANDBY, ServerState.FENCED, false, 0, 0);
+        reportDownFor(B, ServerState.STARTING, 9);
         assertThat(resumeCommands()).isEmpty();
 
-        reportDownFor(B, Postgres.STARTING, 10);
+        reportDownFor(B, ServerState.STARTING, 10);
 
         assertThat(resumeCommands()).containsExactly(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }
@@ -101,14 +101,14 @@ class RollbackCheckTest {
     @Test
     void waitsForEveryStartingStandbyWhateverTheAgeOfItsAgent() {
         failoverScenario.uptime = Duration.ofDays(1);
-        reportDownFor(B, Postgres.CRASHED, 0);
-        reportDownFor(C, Postgres.STARTING, 0);
+        reportDownFor(B, ServerState.CRASHED, 0);
+        reportDownFor(C, ServerState.STARTING, 0);
         assertThat(resumeCommands()).isEmpty();
 
         failoverScenario.reportDisconnected(B, 1, 150);
         assertThat(resumeCommands()).as("c may be the only one that is ahead").isEmpty();
 
-        reportDownFor(C, Postgres.STARTING, 1);
+        reportDownFor(C, ServerState.STARTING, 1);
         assertThat(resumeCommands()).containsExactly(failoverScenario.resumeCommand(150));
     }
 
@@ -124,7 +124,7 @@ class RollbackCheckTest {
                 .isEqualTo("a was rolled back, and lacks WAL that it had sent to [b]");
 
         // The final position of a primary that was rolled back proves nothing.
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 100);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 100);
         failoverScenario.reportDetached(C, 1, 150);
         assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
 
@@ -143,7 +143,7 @@ class RollbackCheckTest {
         reportAhead(B);
         assertThat(failoverScenario.decide().commands()).anyMatch(RollbackCheckTest::fencesA);
 
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 0, 0);
         failoverScenario.markUnreachable(B);
         failoverScenario.reportDisconnected(C, 1, 50);
         assertThat(resumeCommands()).isEmpty();
@@ -159,7 +159,7 @@ class RollbackCheckTest {
         reportAhead(B);
         assertThat(failoverScenario.decide().commands()).anyMatch(RollbackCheckTest::fencesA);
 
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 0, 0);
         failoverScenario.reportDisconnected(C, 1, 200);
         failoverScenario.advanceClock(Duration.ofSeconds(2));
         assertThat(failoverScenario.decide().blockedReason().map(Rejection::code))
@@ -214,7 +214,7 @@ class RollbackCheckTest {
         async.request = Optional.of(new OperatorRequest.Failover(1, "alice", Optional.of(B), true, "keep b"));
         async.decide();
         async.request = Optional.empty();
-        async.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        async.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 0, 0);
         async.withNodeConditions(AHEAD, () -> async.reportDetached(B, 1, 170));
         async.reportDetached(C, 1, 100);
         assertThat(async.decide().record().primaryState().primary()).isEqualTo(B);
@@ -233,10 +233,10 @@ class RollbackCheckTest {
         failoverScenario.withNodeConditions(AHEAD, () -> failoverScenario.reportDisconnected(node, 1, 170));
     }
 
-    private void reportDownFor(NodeId node, Postgres state, int startTimeouts) {
+    private void reportDownFor(NodeId node, ServerState state, int startTimeouts) {
         Duration time = failoverScenario.policy.timing().start().multipliedBy(startTimeouts);
         failoverScenario.withNodeConditions(
                 NodeConditions.NONE.withPositionUnknownFor(time),
-                () -> failoverScenario.reportStopped(node, Role.STANDBY, state, false, 0, 0));
+                () -> failoverScenario.reportStopped(node, ServerRole.STANDBY, state, false, 0, 0));
     }
 }

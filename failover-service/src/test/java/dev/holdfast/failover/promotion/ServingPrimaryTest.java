@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
@@ -17,6 +15,8 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +88,7 @@ class ServingPrimaryTest {
 
     @Test
     void isReplacedWhenServerHangsButAgentResponds() {
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.STARTING, false, 0, 0);
         assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 

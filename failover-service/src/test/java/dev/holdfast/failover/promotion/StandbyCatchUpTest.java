@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -16,6 +14,8 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.util.Optional;
 import java.util.Set;
@@ -244,7 +244,7 @@ class StandbyCatchUpTest {
         FailoverScenario failoverScenario = new FailoverScenario();
         failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.of(C), ""));
         failoverScenario.decide();
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 1, 0);
         failoverScenario.reportDetached(B, 1, 110);
         failoverScenario.reportDetached(C, 1, 100);
 

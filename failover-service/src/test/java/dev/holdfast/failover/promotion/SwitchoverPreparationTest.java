@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.safety.CandidateSelector;
 import dev.holdfast.model.health.HealthStatus;
@@ -17,6 +15,8 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +56,7 @@ class SwitchoverPreparationTest {
     }
 
     private void stopPrimary() {
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, true, 1, 120);
     }
 
     @Test
@@ -217,7 +217,7 @@ class SwitchoverPreparationTest {
     @Test
     void detachesAllStandbysAfterUncleanShutdown() {
         prepare();
-        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        failoverScenario.reportStopped(A, ServerRole.PRIMARY, ServerState.FENCED, false, 1, 0);
         assertThat(nodesToDetach(failoverScenario.decide())).containsExactlyInAnyOrder(B, C);
         failoverScenario.reportDetached(C, 1, 110);
         assertThat(nodesToDetach(failoverScenario.decide())).containsExactly(B);

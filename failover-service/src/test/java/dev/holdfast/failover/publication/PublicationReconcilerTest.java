@@ -11,6 +11,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
@@ -48,13 +49,19 @@ class PublicationReconcilerTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final ClusterStateReplica replica = new ClusterStateReplica(
             store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-    private final Controller<PublicationReconciler.Key> reconciler = PublicationReconciler.controller(
+    private final Controller<PublicationReconciler.Key> reconciler = TestControllers.of(
             new ReconcilerRuntime(failingStore, store, "test", System::nanoTime, registry),
             replica,
-            clusterSnapshot -> List.of(provider),
-            new PublicationTimings(
-                    Duration.ofMillis(100), Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofSeconds(10)),
-            InstantSource.system());
+            (owner, state) -> new PublicationReconciler(
+                    owner,
+                    state,
+                    clusterSnapshot -> List.of(provider),
+                    new PublicationTimings(
+                            Duration.ofMillis(100),
+                            Duration.ofMillis(10),
+                            Duration.ofMillis(50),
+                            Duration.ofSeconds(10)),
+                    InstantSource.system()));
 
     /** Behaves like PostgreSQL after a privilege was revoked: it is reachable, but every call fails. */
     private static final class FailingStore implements ClusterStateStore {
@@ -156,13 +163,19 @@ class PublicationReconcilerTest {
 
     @Test
     void nextLeaseHolderCompletesPendingWithdrawal() {
-        Controller<PublicationReconciler.Key> next = PublicationReconciler.controller(
+        Controller<PublicationReconciler.Key> next = TestControllers.of(
                 new ReconcilerRuntime(store, store, "next", System::nanoTime, new SimpleMeterRegistry()),
                 replica,
-                clusterSnapshot -> List.of(provider),
-                new PublicationTimings(
-                        Duration.ofMillis(100), Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofSeconds(10)),
-                InstantSource.system());
+                (owner, state) -> new PublicationReconciler(
+                        owner,
+                        state,
+                        clusterSnapshot -> List.of(provider),
+                        new PublicationTimings(
+                                Duration.ofMillis(100),
+                                Duration.ofMillis(10),
+                                Duration.ofMillis(50),
+                                Duration.ofSeconds(10)),
+                        InstantSource.system()));
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
         await(() -> provider.hasPrimary("10.0.0.1"));
         next.runOnce();

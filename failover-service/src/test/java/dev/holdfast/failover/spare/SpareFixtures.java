@@ -27,6 +27,7 @@ import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -62,21 +63,24 @@ final class SpareFixtures {
             ClusterStateReplica replica,
             HookClientFactory clients,
             Map<String, GatewayApi> gateways) {
-        return SpareReconciler.controller(
+        return TestControllers.of(
                 runtime,
                 replica,
-                new FailoverClients(
-                        address -> {
-                            throw new IllegalStateException("spares have no agents");
-                        },
-                        clients,
-                        Runnable::run),
-                FakeGateway.clientOf(() -> gateways),
-                TIMINGS,
-                new FailoverMetrics(
-                        runtime.meters(),
-                        runtime.store(),
-                        new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
+                (owner, state) -> new SpareReconciler(
+                        owner,
+                        state,
+                        new FailoverClients(
+                                address -> {
+                                    throw new IllegalStateException("spares have no agents");
+                                },
+                                clients,
+                                Runnable::run),
+                        FakeGateway.clientOf(() -> gateways),
+                        TIMINGS,
+                        new FailoverMetrics(
+                                runtime.meters(),
+                                runtime.store(),
+                                new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
     }
 
     /** Declares the N+1 cluster shop, in which shop-a and shop-b serve and shop-s is the spare. */

@@ -23,6 +23,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
@@ -163,8 +164,7 @@ class SyntheticAgentReportsTest {
         assertThat(decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
         assertThat(decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
         assertThat(reports())
-                .hasEntrySatisfying(
-                        A, report -> assertThat(report.postgres()).isEqualTo(NodeObservation.Postgres.RUNNING));
+                .hasEntrySatisfying(A, report -> assertThat(report.postgres()).isEqualTo(ServerState.RUNNING));
     }
 
     @Test

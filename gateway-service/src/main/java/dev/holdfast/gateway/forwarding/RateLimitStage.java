@@ -12,10 +12,12 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.RateLimit;
 import java.time.Duration;
 import java.util.Optional;
+import org.springframework.core.annotation.Order;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /** Rejects requests that exceed the route's per-client rate limit, before any other processing. */
+@Order(-1) // Before the cache, so that rate limits also apply to cached responses.
 public final class RateLimitStage implements ForwardingStage {
 
     private final ClientRateLimiter limiter;

@@ -2,9 +2,11 @@ package dev.holdfast.gateway.control;
 
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.InstantSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("integration")
 class KubernetesTest {
 
     @ParameterizedTest

@@ -5,11 +5,13 @@ import dev.holdfast.health.alert.decision.AlertDecision;
 import dev.holdfast.health.alert.decision.AlertState;
 import dev.holdfast.health.alert.decision.ConditionAssessor;
 import dev.holdfast.health.alert.decision.Conditions;
+import dev.holdfast.health.alert.delivery.AlertSubscriber;
 import dev.holdfast.health.alert.state.AlertResources;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -61,13 +63,13 @@ final class AlertReconciler implements Reconciler<String> {
     }
 
     @Override
-    public Set<String> keys() {
-        return Set.of("rules");
+    public ControllerOptions options() {
+        return AlertSubscriber.options("alerts");
     }
 
     @Override
-    public Optional<String> leaseName(String key) {
-        return Optional.of("alerts");
+    public Set<String> keys() {
+        return Set.of("rules");
     }
 
     @Override

@@ -39,15 +39,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Serves verdicts, opinions and their evidence, and accepts hints to check a node again. */
 @RestController
 @Tag(name = "Health")
-class NodeHealthController {
-
-    private final ClusterStateStore store;
-    private final LocalObserver localObserver;
-
-    NodeHealthController(ClusterStateStore store, LocalObserver localObserver) {
-        this.store = store;
-        this.localObserver = localObserver;
-    }
+record NodeHealthController(ClusterStateStore store, LocalObserver localObserver) {
 
     @Operation(
             operationId = "getNodeHealth",

@@ -18,17 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Accepts node heartbeats. Observers read them from the store. */
 @RestController
 @Tag(name = "Health")
-class NodeHeartbeatController {
-
-    private final ClusterStateStore store;
-    private final NodeHeartbeats heartbeats;
-    private final LocalObserver observer;
-
-    NodeHeartbeatController(ClusterStateStore store, NodeHeartbeats heartbeats, LocalObserver observer) {
-        this.store = store;
-        this.heartbeats = heartbeats;
-        this.observer = observer;
-    }
+record NodeHeartbeatController(ClusterStateStore store, NodeHeartbeats heartbeats, LocalObserver observer) {
 
     @Operation(
             operationId = "sendNodeHeartbeat",

@@ -17,18 +17,10 @@ import org.springframework.web.bind.annotation.RestController;
 /** Checks nodes on demand. */
 @RestController
 @Tag(name = "Health")
-class NodeProbeController implements NodeProbeApi {
+record NodeProbeController(ClusterStateStore store, LocalObserver localObserver) implements NodeProbeApi {
 
     /** Added to the time for one in-flight check and the requested one. */
     private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
-
-    private final ClusterStateStore store;
-    private final LocalObserver localObserver;
-
-    NodeProbeController(ClusterStateStore store, LocalObserver localObserver) {
-        this.store = store;
-        this.localObserver = localObserver;
-    }
 
     @Operation(operationId = "probeNode", summary = "Probe a node", description = """
             Runs the health check now. The result counts as a regular check if the observer is assigned to the \

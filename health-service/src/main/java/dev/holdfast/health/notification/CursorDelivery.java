@@ -5,6 +5,7 @@ import dev.holdfast.health.notification.Subscriber.Failed;
 import dev.holdfast.health.notification.Subscriber.Outcome;
 import dev.holdfast.health.notification.Subscriber.Pending;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -24,16 +25,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CursorDelivery implements Reconciler<String> {
 
+    private final ControllerOptions options;
     private final ClusterStateStore store;
     private final Map<String, Subscription> subscriptions;
     private final Duration pollInterval;
 
     /** @param pollInterval how often the latest revision is checked, which does not query the store */
-    public CursorDelivery(ClusterStateStore store, List<? extends Subscriber> subscribers, Duration pollInterval) {
+    public CursorDelivery(
+            ControllerOptions options,
+            ClusterStateStore store,
+            List<? extends Subscriber> subscribers,
+            Duration pollInterval) {
+        this.options = options;
         this.store = store;
         this.subscriptions =
                 subscribers.stream().collect(Collectors.toUnmodifiableMap(Subscriber::name, Subscription::new));
         this.pollInterval = pollInterval;
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return options;
     }
 
     @Override

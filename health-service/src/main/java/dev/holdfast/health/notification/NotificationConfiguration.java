@@ -1,9 +1,9 @@
 package dev.holdfast.health.notification;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateStore;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +31,7 @@ class NotificationConfiguration {
     }
 
     @Bean
-    Controller<?> notificationController(
+    CursorDelivery notificationDelivery(
             NotificationSettings settings, ReconcilerRuntime runtime, WebhookSender sender) {
         List<JournalSubscriber> subscribers = settings.webhooks().stream()
                 .map(webhook -> new JournalSubscriber(
@@ -42,15 +42,13 @@ class NotificationConfiguration {
                         runtime.nanoClock(),
                         runtime.meters()))
                 .toList();
-        return newController(runtime, subscribers, LEASE_DURATION);
+        return newDelivery(runtime.store(), subscribers, LEASE_DURATION);
     }
 
     /** Each webhook has its own worker, so an unresponsive receiver does not block the others. */
-    static Controller<String> newController(
-            ReconcilerRuntime runtime, List<JournalSubscriber> subscribers, Duration leaseDuration) {
-        return runtime.newController(
-                new ControllerOptions(
-                        "notifications", Math.max(1, subscribers.size()), leaseDuration, leaseDuration.dividedBy(4)),
-                new CursorDelivery(runtime.store(), subscribers, POLL_INTERVAL));
+    static CursorDelivery newDelivery(ClusterStateStore store, List<JournalSubscriber> subscribers, Duration lease) {
+        var options =
+                new ControllerOptions("notifications", Math.max(1, subscribers.size()), lease, lease.dividedBy(4));
+        return new CursorDelivery(options, store, subscribers, POLL_INTERVAL);
     }
 }

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.springframework.stereotype.Component;
 
 /**
  * Tracks when the store last accepted this observer's heartbeat. A store that accepts none cannot accept node
  * heartbeats either.
  */
+@Component
 final class HeartbeatTracker {
 
     /** The observer sends one heartbeat per second. */

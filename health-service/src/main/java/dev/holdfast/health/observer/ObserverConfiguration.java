@@ -6,8 +6,6 @@ import dev.holdfast.health.probe.Prober;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.NodeHeartbeats;
-import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.tls.ClientBundles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -55,11 +53,6 @@ class ObserverConfiguration {
     @Bean(destroyMethod = "dispose")
     Scheduler heartbeats() {
         return Schedulers.newSingle("observer-heartbeat");
-    }
-
-    @Bean
-    HeartbeatTracker heartbeatTracker(ObserverRegistry registry, NodeHeartbeats nodes) {
-        return new HeartbeatTracker(registry, nodes, System::nanoTime);
     }
 
     @Bean

@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
  * <p>Keep-alive connections are reused, which costs a fraction of opening a new one. A failure on a reused connection
  * says nothing about the node, which may close it at any time, so the check is then retried on a new connection.
  */
-final class HttpProbe implements ProtocolProbe {
+record HttpProbe(SocketConnector connector, IdleConnections pool) implements ProtocolProbe {
 
     /** Bounds the time to detect a node that responds on existing connections but accepts no new ones. */
     private static final Duration MAX_CONNECTION_AGE = Duration.ofSeconds(20);
@@ -23,14 +23,6 @@ final class HttpProbe implements ProtocolProbe {
     /** Accepts a bare LF in the response head (RFC 9112, section 2.2), as gateways do. */
     private static final HttpDecoderConfig DECODER_CONFIG =
             new HttpDecoderConfig().setMaxHeaderSize(NettyProber.HEADER_LIMIT).setStrictLineParsing(false);
-
-    private final SocketConnector connector;
-    private final IdleConnections pool;
-
-    HttpProbe(SocketConnector connector, IdleConnections pool) {
-        this.connector = connector;
-        this.pool = pool;
-    }
 
     @Override
     public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {

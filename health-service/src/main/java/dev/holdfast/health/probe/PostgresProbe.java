@@ -13,16 +13,10 @@ import reactor.core.publisher.Mono;
  * server does not respond. Closing the connection afterward logs nothing. An SSLRequest would log "could not accept SSL
  * connection" for each check of a server with {@code ssl = on}.
  */
-final class PostgresProbe implements ProtocolProbe {
+record PostgresProbe(SocketConnector connector) implements ProtocolProbe {
 
     /** The GSSENCRequest code, which takes the place of the protocol version. */
     private static final int GSS_ENCRYPTION_REQUEST = (1234 << 16) | 5680;
-
-    private final SocketConnector connector;
-
-    PostgresProbe(SocketConnector connector) {
-        this.connector = connector;
-    }
 
     @Override
     public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {

@@ -11,16 +11,10 @@ import java.util.regex.Pattern;
 import reactor.core.publisher.Mono;
 
 /** Sends {@code PING} to a Redis server, with {@code AUTH} and {@code ROLE} if the check declares them. */
-final class RedisProbe implements ProtocolProbe {
+record RedisProbe(SocketConnector connector) implements ProtocolProbe {
 
     /** The start of the {@code ROLE} response, which is an array whose first element is the role. */
     private static final Pattern ROLE = Pattern.compile("\\*\\d+\r\n\\$\\d+\r\n(\\w+)\r\n.*", Pattern.DOTALL);
-
-    private final SocketConnector connector;
-
-    RedisProbe(SocketConnector connector) {
-        this.connector = connector;
-    }
 
     @Override
     public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {

@@ -8,13 +8,7 @@ import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
 
 /** Connects over TCP or TLS, sends the declared text, and waits for the expected text. */
-final class TcpProbe implements ProtocolProbe {
-
-    private final SocketConnector connector;
-
-    TcpProbe(SocketConnector connector) {
-        this.connector = connector;
-    }
+record TcpProbe(SocketConnector connector) implements ProtocolProbe {
 
     @Override
     public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {

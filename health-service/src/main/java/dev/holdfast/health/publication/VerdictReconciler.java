@@ -35,7 +35,7 @@ import java.util.stream.Gatherers;
  * <p>It plans on a snapshot and decides again inside each transaction. Several replicas can therefore reconcile
  * concurrently, and only one of them records each verdict or loss.
  */
-final class VerdictReconciler {
+record VerdictReconciler(ObserverId self, ClusterStateStore store, MissedVoters voters) {
 
     /** An observer without a heartbeat for this long is not expected to return under the same ID. */
     private static final Duration OBSERVER_RETENTION = Duration.ofDays(7);
@@ -46,16 +46,6 @@ final class VerdictReconciler {
     private static final String OBSERVER = "observer";
 
     private static final String LAST_HEARTBEAT = "lastHeartbeat";
-
-    private final ObserverId self;
-    private final ClusterStateStore store;
-    private final MissedVoters voters;
-
-    VerdictReconciler(ObserverId self, ClusterStateStore store, MissedVoters voters) {
-        this.self = self;
-        this.store = store;
-        this.voters = voters;
-    }
 
     /**
      * The work of one reconciliation.

@@ -9,7 +9,8 @@ import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import dev.holdfast.platform.postgres.PostgresForTests;
 import dev.holdfast.platform.postgres.PostgresServer;
-import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.Controllers;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.testing.WebhookRecorder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,7 +89,8 @@ class StoreOutageAlertIT {
 
     private void awaitAlerts(ConfigurableApplicationContext service, String... states) {
         // Saves waiting for the next periodic report.
-        service.getBean("replicaReportController", Controller.class).wakeAll();
+        TestControllers.named(service.getBean(Controllers.class), "replica-report")
+                .wakeAll();
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(receiver.requests().stream()
                                 .flatMap(request -> JsonMapper.shared()

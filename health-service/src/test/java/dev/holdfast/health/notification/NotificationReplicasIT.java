@@ -183,10 +183,9 @@ class NotificationReplicasIT {
                 new WebhookSender(HttpClient.newHttpClient(), HoldfastJson.jsonMapper(), Duration.ofSeconds(1));
         JournalSubscriber delivery = new JournalSubscriber(
                 webhook, store, sender, Duration.ofHours(1), System::nanoTime, new SimpleMeterRegistry());
-        Controller<String> replica = NotificationConfiguration.newController(
-                new ReconcilerRuntime(store, leases, holder, System::nanoTime, new SimpleMeterRegistry()),
-                List.of(delivery),
-                LEASE_DURATION);
+        Controller<String> replica = new ReconcilerRuntime(
+                        store, leases, holder, System::nanoTime, new SimpleMeterRegistry())
+                .newController(NotificationConfiguration.newDelivery(store, List.of(delivery), LEASE_DURATION));
         replicas.add(replica);
         replica.start();
         return replica;

@@ -21,6 +21,7 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
@@ -249,10 +250,9 @@ class WebhookDeliveryTest {
     void unresponsiveReceiverDoesNotBlockOthers() throws Exception {
         try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             JournalSubscriber stuck = subscriber(webhook(unresponsive.getLocalPort()), Duration.ofMinutes(10));
-            Controller<String> controller = NotificationConfiguration.newController(
-                    new ReconcilerRuntime(store, store, "health-1", System::nanoTime, meters),
-                    List.of(stuck, subscriber(webhook, Duration.ofSeconds(5))),
-                    LEASE_DURATION);
+            Controller<String> controller = new ReconcilerRuntime(store, store, "health-1", System::nanoTime, meters)
+                    .newController(NotificationConfiguration.newDelivery(
+                            store, List.of(stuck, subscriber(webhook, Duration.ofSeconds(5))), LEASE_DURATION));
             controller.start();
             try {
                 await().untilAsserted(() -> {
@@ -307,7 +307,8 @@ class WebhookDeliveryTest {
     }
 
     private CursorDelivery delivery(Webhook to, Duration timeout) {
-        return new CursorDelivery(store, List.of(subscriber(to, timeout)), Duration.ofMillis(100));
+        return new CursorDelivery(
+                new ControllerOptions("delivery", 1), store, List.of(subscriber(to, timeout)), Duration.ofMillis(100));
     }
 
     private JournalSubscriber subscriber(Webhook to, Duration timeout) {

@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Estimates the store's time from the last one that failover-service has sent. It advances with the monotonic clock, so
  * a jump of the host's clock does not affect it. Thread-safe.
  */
+@Component
 public final class StoreClock {
 
     private static final Logger log = LoggerFactory.getLogger(StoreClock.class);

@@ -12,22 +12,18 @@ import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.CertificateSettings;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.Poller;
+import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.access.CertificateFiles;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
-import dev.holdfast.agent.postgres.process.ActivityTracker;
+import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.supervision.AccessReconciler;
 import dev.holdfast.agent.supervision.ControlLoop;
-import dev.holdfast.agent.supervision.DriftMonitor;
-import dev.holdfast.agent.supervision.Housekeeping;
-import dev.holdfast.agent.supervision.LeaseEnforcer;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
-import dev.holdfast.agent.supervision.ShutdownHandler;
 import dev.holdfast.agent.supervision.ShutdownSwitchover;
-import dev.holdfast.agent.supervision.SlotMonitor;
 import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.agent.supervision.ZoneReporter;
 import dev.holdfast.api.agent.AgentAddress;
@@ -35,7 +31,6 @@ import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.web.ProblemWriter;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -46,6 +41,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -58,8 +54,8 @@ import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.FilterType;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
 
 /** Configures the agent of a PostgreSQL node. */
@@ -72,32 +68,11 @@ import org.springframework.web.client.RestClient;
             @Filter(type = FilterType.REGEX, pattern = "dev\\.holdfast\\.agent\\.(config|instance)\\..*"),
             @Filter(SpringBootApplication.class)
         })
+@Import({AgentLoops.class, AgentConfiguration.ChangeNotifier.class})
 class AgentConfiguration {
 
     /** The property that selects host mode. */
     static final String HOST = "holdfast.agent.host";
-
-    private static final Duration QUIET_SLOT_INTERVAL = Duration.ofSeconds(3);
-
-    /** Short enough that the time between two readings of the clocks is a small part of the tolerance. */
-    private static final int HEARTBEATS_PER_TOLERANCE = 4;
-
-    /** A third of the margin by which the server is stopped before its lease expires. */
-    private static final Duration LEASE_INTERVAL = Duration.ofMillis(100);
-
-    /** The command that grants a lease triggers the loop. */
-    private static final Duration NO_LEASE_INTERVAL = Duration.ofSeconds(1);
-
-    /** Short enough that a server that logs errors at full speed stays within the size limit of the log file. */
-    private static final Duration SERVER_LOG_INTERVAL = Duration.ofSeconds(1);
-
-    /** Sufficient for data that is retained for a day. */
-    private static final Duration REPLACED_DATA_INTERVAL = Duration.ofSeconds(10);
-
-    private static final Duration STORAGE_CHECK_INTERVAL = Duration.ofMillis(900);
-
-    /** Standbys of a new cluster wait this long for their role. */
-    private static final Duration ACCESS_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration CONTROL_API_TIMEOUT = Duration.ofSeconds(5);
 
@@ -107,7 +82,7 @@ class AgentConfiguration {
      */
     static final class ChangeNotifier implements Runnable {
 
-        private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+        final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
         @Override
         public void run() {
@@ -115,33 +90,10 @@ class AgentConfiguration {
         }
     }
 
-    AgentConfiguration(Environment environment) {
-        if (environment.containsProperty(HOST)) {
-            throw new IllegalStateException(
-                    HOST + " is set, but spring.aot.enabled always starts the agent of a PostgreSQL node;"
-                            + " start a host agent without spring.aot.enabled");
-        }
-    }
-
     @Bean
     FilterRegistrationBean<IdentityFilter> identityFilter(AgentSettings settings, ProblemWriter problems) {
         String identity = AgentAddress.OfNode.identityOf(settings.cluster(), settings.node());
         return IdentityFilter.register(AgentAddress.NODE_HEADER, identity, problems);
-    }
-
-    @Bean
-    ChangeNotifier changeNotifier() {
-        return new ChangeNotifier();
-    }
-
-    @Bean
-    LongSupplier nanoClock() {
-        return System::nanoTime;
-    }
-
-    @Bean
-    InstantSource clock() {
-        return Clock.systemUTC();
     }
 
     @Bean
@@ -182,16 +134,14 @@ class AgentConfiguration {
         return engine;
     }
 
-    @Bean(initMethod = "start")
-    ControlLoop accessLoop(
-            PostgresEngine engine, CommandExecutor executor, InstantSource clock, ProblemRegistry problems) {
-        return engine.localServer()
-                .settings()
-                .credentials()
-                .certificates()
-                .map(settings -> new AccessReconciler(engine, executor, settings, clock))
-                .map(reconciler -> new ControlLoop("access", ACCESS_INTERVAL, reconciler::reconcile, problems))
-                .orElseGet(() -> new ControlLoop("access", Duration.ofDays(1), () -> {}, problems));
+    @Bean(destroyMethod = "")
+    LocalServer localServer(PostgresEngine engine) {
+        return engine.localServer();
+    }
+
+    @Bean
+    PostgresBinaries binaries(PostgresEngine engine) {
+        return engine.binaries();
     }
 
     @Bean
@@ -232,67 +182,9 @@ class AgentConfiguration {
         return engine.problems();
     }
 
-    @Bean(initMethod = "start")
-    ControlLoop recordLoop(CommandExecutor executor, AgentSettings settings, ProblemRegistry problems) {
-        return new ControlLoop("record", settings.retryInterval(), executor::retryFailedSave, problems);
-    }
-
     @Bean
     PauseDetector pauseDetector(LongSupplier nanoClock, InstantSource clock, AgentSettings settings) {
         return new PauseDetector(nanoClock, clock, settings.freezeTolerance());
-    }
-
-    @Bean(initMethod = "start")
-    ControlLoop heartbeat(PauseDetector pauseDetector, AgentSettings settings, ProblemRegistry problems) {
-        return new ControlLoop(
-                "heartbeat",
-                settings.freezeTolerance().dividedBy(HEARTBEATS_PER_TOLERANCE),
-                pauseDetector::check,
-                problems);
-    }
-
-    /** Runs on a dedicated thread, so that nothing delays stopping the server when its lease expires. */
-    @Bean(initMethod = "start")
-    ControlLoop leaseLoop(
-            PostgresEngine engine,
-            CommandExecutor executor,
-            PrimaryLease lease,
-            ChangeNotifier changeNotifier,
-            ProblemRegistry problems) {
-        ControlLoop loop = new ControlLoop(
-                "lease",
-                () -> executor.record().leasedIn().isPresent() ? LEASE_INTERVAL : NO_LEASE_INTERVAL,
-                new LeaseEnforcer(engine, executor, lease)::enforce,
-                problems);
-        changeNotifier.listeners.add(loop::trigger);
-        return loop;
-    }
-
-    @Bean
-    Housekeeping housekeeping(PostgresEngine engine, AgentSettings settings) {
-        return new Housekeeping(engine, settings.replacedDataRetention(), settings.replacedDataCopies());
-    }
-
-    @Bean(initMethod = "start")
-    ControlLoop serverLogLoop(Housekeeping housekeeping, ProblemRegistry problems) {
-        return new ControlLoop("server-log", SERVER_LOG_INTERVAL, housekeeping::rotateServerLog, problems);
-    }
-
-    /** Runs on a dedicated thread, because deleting a large database takes minutes. */
-    @Bean(initMethod = "start")
-    ControlLoop replacedDataLoop(Housekeeping housekeeping, ProblemRegistry problems) {
-        return new ControlLoop("replaced-data", REPLACED_DATA_INTERVAL, housekeeping::deleteReplaced, problems);
-    }
-
-    /** Runs on a dedicated thread, because archiving one file can take minutes. */
-    @Bean(initMethod = "start")
-    ControlLoop leftoverWalLoop(Housekeeping housekeeping, AgentSettings settings, ProblemRegistry problems) {
-        return new ControlLoop("leftover-wal", settings.retryInterval(), housekeeping::archiveLeftoverWal, problems);
-    }
-
-    @Bean
-    ControlPlaneContact controlPlaneContact(LongSupplier nanoClock) {
-        return new ControlPlaneContact(nanoClock);
     }
 
     @Bean
@@ -306,28 +198,6 @@ class AgentConfiguration {
             PrimaryLease lease) {
         return new PostgresSupervisor(
                 engine, executor, pauseDetector, contact, settings.timings(), nanoClock, lease::uptime);
-    }
-
-    /** Runs on a dedicated thread, because it may wait for the upstream. */
-    @Bean(initMethod = "start")
-    ControlLoop slotLoop(
-            PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
-        ActivityTracker activity = engine.localServer().activity();
-        return new ControlLoop(
-                "slots",
-                () -> activity.quietPeriod().isPresent() ? QUIET_SLOT_INTERVAL : ActivityTracker.SAMPLE_INTERVAL,
-                new SlotMonitor(engine, executor, supervisor)::check,
-                problems);
-    }
-
-    @Bean(initMethod = "start")
-    ControlLoop driftLoop(
-            PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
-        return new ControlLoop(
-                "drift",
-                ActivityTracker.SAMPLE_INTERVAL,
-                new DriftMonitor(engine, executor, supervisor)::check,
-                problems);
     }
 
     @Bean
@@ -348,12 +218,7 @@ class AgentConfiguration {
     }
 
     @Bean(initMethod = "start")
-    ControlLoop storageLoop(StorageProbe probe, ProblemRegistry problems) {
-        return new ControlLoop("storage", STORAGE_CHECK_INTERVAL, probe::check, problems);
-    }
-
-    /** The loop is started only if it is configured. Ahead-of-time processing rules out a conditional bean. */
-    @Bean
+    @Nullable
     ControlLoop zoneLoop(
             AgentSettings agent,
             ZoneSettings settings,
@@ -361,19 +226,12 @@ class AgentConfiguration {
             ObjectProvider<RestClient.Builder> builder,
             ProblemRegistry problems) {
         if (settings.url().isEmpty()) {
-            return new ControlLoop("zone", Duration.ZERO, () -> {});
+            return null;
         }
         var topology = new HttpClients(builder.getObject(), CONTROL_API_TIMEOUT, credentials)
                 .newClient(ZoneReporter.TopologyApi.class, settings.url().get(), CONTROL_API_TIMEOUT);
         var reporter = new ZoneReporter(topology, agent.cluster(), agent.node(), settings.id(), problems);
-        ControlLoop loop = new ControlLoop("zone", reporter::interval, reporter::report, problems);
-        loop.start();
-        return loop;
-    }
-
-    @Bean
-    ShutdownHandler shutdownHandler(PostgresEngine engine, AgentSettings settings) {
-        return new ShutdownHandler(engine, settings.stopWithAgent());
+        return new ControlLoop("zone", reporter::interval, reporter::report, problems);
     }
 
     /** The event is published before the web server stops, so the agent still receives the switchover's commands. */
@@ -406,18 +264,5 @@ class AgentConfiguration {
                 Thread.currentThread().interrupt();
             }
         };
-    }
-
-    /** Depends on the shutdown handler, which must close after this loop, or the loop would restart the server. */
-    @Bean(initMethod = "start")
-    ControlLoop supervisorLoop(
-            PostgresSupervisor supervisor,
-            AgentSettings settings,
-            ChangeNotifier changeNotifier,
-            @SuppressWarnings("UnusedVariable") ShutdownHandler shutdownHandler,
-            ProblemRegistry problems) {
-        ControlLoop loop = new ControlLoop("supervisor", settings.interval(), supervisor::reconcile, problems);
-        changeNotifier.listeners.add(loop::trigger);
-        return loop;
     }
 }

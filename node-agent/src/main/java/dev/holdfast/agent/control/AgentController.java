@@ -34,33 +34,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/agent", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Agent", description = "Agent of a PostgreSQL node, called by failover-service")
-class AgentController {
+record AgentController(
+        CommandExecutor executor,
+        ReportBuilder reportBuilder,
+        ReportStreamer streamer,
+        ControlPlaneContact contact,
+        PauseDetector pauseDetector,
+        PostgresSupervisor supervisor) {
 
     private static final Logger log = LoggerFactory.getLogger(AgentController.class);
 
     static final int MAX_HOLD_MILLIS = 10_000;
-
-    private final CommandExecutor executor;
-    private final ReportBuilder reportBuilder;
-    private final ReportStreamer streamer;
-    private final ControlPlaneContact contact;
-    private final PauseDetector pauseDetector;
-    private final PostgresSupervisor supervisor;
-
-    AgentController(
-            CommandExecutor executor,
-            ReportBuilder reportBuilder,
-            ReportStreamer streamer,
-            ControlPlaneContact contact,
-            PauseDetector pauseDetector,
-            PostgresSupervisor supervisor) {
-        this.executor = executor;
-        this.reportBuilder = reportBuilder;
-        this.streamer = streamer;
-        this.contact = contact;
-        this.pauseDetector = pauseDetector;
-        this.supervisor = supervisor;
-    }
 
     @GetMapping("/state")
     @Operation(

@@ -45,8 +45,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Builds agent reports. Each report queries the server again and omits values that are unavailable. Thread-safe. */
+@Component
 final class ReportBuilder {
 
     private static final Logger log = LoggerFactory.getLogger(ReportBuilder.class);

@@ -14,11 +14,13 @@ import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.stereotype.Component;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes the streams of {@link AgentStreamApi}. Updates follow the supervisor's checks, and so share them. Thread-safe. */
+@Component
 final class ReportStreamer implements ApplicationListener<ContextClosedEvent> {
 
     /** An update may be this part of the interval early or late, if that lets it use a check of the supervisor. */

@@ -20,15 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/agent", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Agent", description = "Agent of a PostgreSQL node, called by failover-service")
-class ServerController {
-
-    private final CommandExecutor executor;
-    private final PostgresEngine engine;
-
-    ServerController(CommandExecutor executor, PostgresEngine engine) {
-        this.executor = executor;
-        this.engine = engine;
-    }
+record ServerController(CommandExecutor executor, PostgresEngine engine) {
 
     @PostMapping("/checks")
     @Operation(

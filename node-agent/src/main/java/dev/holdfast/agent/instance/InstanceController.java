@@ -25,15 +25,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/host/instances", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Host", description = "Agent of a host that runs application instances, called by region-service")
-class InstanceController {
+record InstanceController(InstanceManager instanceManager) {
 
     private static final int MAX_LINES = 1000;
-
-    private final InstanceManager instanceManager;
-
-    InstanceController(InstanceManager instanceManager) {
-        this.instanceManager = instanceManager;
-    }
 
     @GetMapping
     @Operation(

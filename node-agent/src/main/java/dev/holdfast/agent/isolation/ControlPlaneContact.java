@@ -3,8 +3,10 @@ package dev.holdfast.agent.isolation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.springframework.stereotype.Component;
 
 /** Tracks the last contact with the control plane. Thread-safe. */
+@Component
 public final class ControlPlaneContact {
 
     private final LongSupplier nanoClock;

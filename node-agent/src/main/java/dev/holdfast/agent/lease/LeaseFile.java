@@ -11,15 +11,9 @@ import java.util.Optional;
  * Stores the expiry of the primary lease for the watchdog and the next agent process, as a boot ID and centiseconds
  * since boot. The file need not survive a reboot, so it is not synced.
  */
-final class LeaseFile {
+record LeaseFile(Path file) {
 
     private static final int MILLIS_PER_CENTISECOND = 10;
-
-    private final Path file;
-
-    LeaseFile(Path file) {
-        this.file = file;
-    }
 
     Path path() {
         return file;

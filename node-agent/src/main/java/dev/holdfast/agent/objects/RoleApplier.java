@@ -3,15 +3,13 @@ package dev.holdfast.agent.objects;
 import static dev.holdfast.agent.postgres.process.AdminSession.quote;
 
 import dev.holdfast.agent.postgres.process.AdminSession;
+import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.model.objects.ObjectNames;
 import dev.holdfast.model.objects.RoleSpec;
 import dev.holdfast.model.secret.Secret;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,15 +159,11 @@ final class RoleApplier {
 
     private static void applyMemberships(AdminSession session, String name, List<String> groups, Findings findings)
             throws SQLException {
-        Set<Grant> grants = new HashSet<>();
-        try (PreparedStatement statement = session.connection().prepareStatement(MEMBERSHIPS)) {
-            statement.setString(1, name);
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    grants.add(new Grant(row.getString(1), Optional.ofNullable(row.getString(2))));
-                }
-            }
-        }
+        Set<Grant> grants = Set.copyOf(PostgresClient.query(
+                session.connection(),
+                MEMBERSHIPS,
+                (row, _) -> new Grant(row.getString(1), Optional.ofNullable(row.getString(2))),
+                name));
         for (Grant grant : grants) {
             if (!groups.contains(grant.role())) {
                 session.execute("REVOKE " + quote(grant.role()) + " FROM " + quote(name)

@@ -27,10 +27,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -38,7 +41,19 @@ import tools.jackson.databind.json.JsonMapper;
  * probe passes, and with 503 otherwise. Load balancers have no tokens and probe often, so this filter responds before
  * authentication, tracing and Spring MVC, which cost several times as much as the probe.
  */
-final class ProbeFilter implements Filter {
+@Component
+@Order(Ordered.HIGHEST_PRECEDENCE + 1) // Ahead of the authentication filters.
+record ProbeFilter(
+        PostgresSupervisor supervisor,
+        CommandExecutor executor,
+        PauseDetector pauseDetector,
+        SyncStateCache syncStateCache,
+        PrimaryLease lease,
+        LongSupplier nanoClock,
+        Poller.Sleeper sleeper,
+        JsonMapper mapper,
+        ProblemWriter problems)
+        implements Filter {
 
     private static final Set<String> PATHS = Set.of(
             "/",
@@ -71,37 +86,6 @@ final class ProbeFilter implements Filter {
 
     /** Limited because probes are unauthenticated and each waiting request holds resources. Clients can retry. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
-
-    private final PostgresSupervisor supervisor;
-    private final CommandExecutor executor;
-    private final PauseDetector pauseDetector;
-    private final SyncStateCache syncStateCache;
-    private final PrimaryLease lease;
-    private final LongSupplier nanoClock;
-    private final Poller.Sleeper sleeper;
-    private final JsonMapper mapper;
-    private final ProblemWriter problems;
-
-    ProbeFilter(
-            PostgresSupervisor supervisor,
-            CommandExecutor executor,
-            PauseDetector pauseDetector,
-            SyncStateCache syncStateCache,
-            PrimaryLease lease,
-            LongSupplier nanoClock,
-            Poller.Sleeper sleeper,
-            JsonMapper mapper,
-            ProblemWriter problems) {
-        this.supervisor = supervisor;
-        this.executor = executor;
-        this.pauseDetector = pauseDetector;
-        this.syncStateCache = syncStateCache;
-        this.lease = lease;
-        this.nanoClock = nanoClock;
-        this.sleeper = sleeper;
-        this.mapper = mapper;
-        this.problems = problems;
-    }
 
     /** The response body. Load balancers use only the status code. */
     record ProbeBody(String state, String role, Optional<Long> timeline, Optional<Long> lagBytes) {}

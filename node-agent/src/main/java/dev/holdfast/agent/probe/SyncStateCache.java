@@ -7,8 +7,10 @@ import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.springframework.stereotype.Component;
 
 /** Caches whether the upstream counts this standby as synchronous. Queries the upstream at most once per second. */
+@Component
 final class SyncStateCache {
 
     private static final Duration TTL = Duration.ofSeconds(1);

@@ -32,12 +32,7 @@ public final class ControlLoop implements AutoCloseable {
         this.interval = interval;
     }
 
-    /** Creates a loop whose unexpected errors are also reported as a problem of the node. */
-    public ControlLoop(String threadName, Duration interval, Runnable task, ProblemRegistry problems) {
-        this(threadName, () -> interval, task, problems);
-    }
-
-    /** Like the constructor with a fixed interval, but asks for the interval after each run. */
+    /** Creates a loop that asks for the interval after each run, and reports unexpected errors as a problem of the node. */
     public ControlLoop(String threadName, Supplier<Duration> interval, Runnable task, ProblemRegistry problems) {
         this(threadName, interval, () -> {
             try {

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.springframework.stereotype.Component;
 
 /** Checks the assumptions of the failover protocol on a running server, with or without a control plane. Not thread-safe. */
+@Component
 public final class DriftMonitor {
 
     private static final String SOURCE = "audit";

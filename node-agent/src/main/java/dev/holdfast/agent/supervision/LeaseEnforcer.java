@@ -6,8 +6,10 @@ import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.io.IOException;
+import org.springframework.stereotype.Component;
 
 /** Stops a primary that requires a lease before the lease expires. Needs a dedicated thread. */
+@Component
 public final class LeaseEnforcer {
 
     private final PostgresEngine engine;

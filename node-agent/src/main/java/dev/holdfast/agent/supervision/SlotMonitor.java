@@ -12,8 +12,10 @@ import dev.holdfast.agent.postgres.replication.SlotAudit;
 import dev.holdfast.agent.postgres.replication.StandbySlots;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Audits the server's replication slots, and keeps their consumers behind asynchronous standbys. Not thread-safe. */
+@Component
 public final class SlotMonitor {
 
     private final LocalServer local;

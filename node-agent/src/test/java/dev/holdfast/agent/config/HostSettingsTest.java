@@ -40,8 +40,5 @@ class HostSettingsTest {
         assertThatThrownBy(() -> new HostConfiguration(both))
                 .isInstanceOf(MutuallyExclusiveConfigurationPropertiesException.class)
                 .hasMessageContainingAll("holdfast.agent.host", "holdfast.agent.cluster");
-        assertThatThrownBy(() -> new AgentConfiguration(both))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("spring.aot.enabled");
     }
 }

@@ -3,11 +3,13 @@ package dev.holdfast.platform;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.platform", importOptions = ArchitectureRules.MainClasses.class)
+@ArchTag("integration")
 class PlatformCoreRulesTest {
 
     @ArchTest

@@ -1,11 +1,13 @@
 package dev.holdfast.platform;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.platform", importOptions = ArchitectureRules.MainClasses.class)
+@ArchTag("integration")
 class PlatformWebRulesTest {
     @ArchTest
     static final ArchRule clocksAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;

@@ -15,8 +15,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** The latest per-node traffic of clusters on all gateways. Never blocks the caller. */
+@Component
 final class NodeTraffic {
 
     /** @param reports by gateway; empty for one that did not respond */

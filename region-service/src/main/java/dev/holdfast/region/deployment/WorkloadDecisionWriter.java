@@ -23,17 +23,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Persists one workload decision and records a journal event that describes it. */
-final class WorkloadDecisionWriter {
+record WorkloadDecisionWriter(WorkloadSnapshot snapshot, WorkloadDecider.Decision decision) {
 
     private static final String ACTOR = "region-service";
-
-    private final WorkloadSnapshot snapshot;
-    private final WorkloadDecider.Decision decision;
-
-    WorkloadDecisionWriter(WorkloadSnapshot snapshot, WorkloadDecider.Decision decision) {
-        this.snapshot = snapshot;
-        this.decision = decision;
-    }
 
     /** Stores the decision and returns the message of the event. */
     String record(StateChange change) {

@@ -11,6 +11,7 @@ import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.signal.SignalSource;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.region.deployment.WorkloadInventory.Workload;
 import dev.holdfast.region.deployment.decision.InstanceIds;
@@ -63,7 +64,10 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
     private final Supplier<TrafficRates> traffic;
     private final Supplier<String> suffixes;
     private final Duration interval;
-    private final Controller<Key> controller;
+
+    @SuppressWarnings("NullAway.Init") // Set by watch.
+    private volatile Controller<Key> controller;
+
     private final Map<ClusterId, ApplicationState> applications = new HashMap<>();
     private final Map<ClusterId, List<Signal>> signals = new ConcurrentHashMap<>();
 
@@ -110,11 +114,6 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
         this.traffic = traffic;
         this.suffixes = suffixes;
         this.interval = interval;
-        this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
-    }
-
-    Controller<Key> controller() {
-        return controller;
     }
 
     /** Reloads the inventory and reconciles all applications as soon as possible. Thread-safe. */
@@ -122,6 +121,18 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
         changes.incrementAndGet();
         controller.refreshKeys();
         controller.wake(INVENTORY);
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions(NAME, 1, LEASE_DURATION, interval);
+    }
+
+    @Override
+    public void watch(Controller<Key> controller, ClusterStateReplica replica) {
+        this.controller = controller;
+        replica.onChange(_ -> onStoreChanged());
+        controller.refreshKeysOnChange(replica);
     }
 
     @Override
@@ -136,11 +147,6 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key>, Si
             keysListedAt = current;
         }
         return keys;
-    }
-
-    @Override
-    public Optional<String> leaseName(Key key) {
-        return Optional.of(NAME);
     }
 
     @Override

@@ -13,7 +13,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
@@ -48,34 +48,36 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
     private final Supplier<ClusterState> state;
     private final List<EndpointSliceWatcher> watches;
     private final Duration interval;
-    private final Controller<ClusterId> controller;
+    private volatile Consumer<ClusterId> waker = _ -> {};
 
     /**
      * @param state supplies the replicated cluster state, which can be slightly stale
      * @param watches creates the watches, given a callback for the cluster whose endpoints have changed
      */
     DiscoveryReconciler(
-            ReconcilerRuntime runtime,
             Supplier<ClusterState> state,
             Function<Consumer<ClusterId>, List<EndpointSliceWatcher>> watches,
             Duration interval) {
         this.state = state;
         this.interval = interval;
-        this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
-        this.watches = List.copyOf(watches.apply(controller::wake));
-    }
 
-    Controller<ClusterId> controller() {
-        return controller;
-    }
-
-    void start() {
-        watches.forEach(EndpointSliceWatcher::start);
+        this.watches = List.copyOf(watches.apply(cluster -> waker.accept(cluster)));
     }
 
     @Override
     public void close() {
         watches.forEach(EndpointSliceWatcher::close);
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions(NAME, 1, LEASE_DURATION, interval);
+    }
+
+    @Override
+    public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
+        waker = controller::wake;
+        watches.forEach(EndpointSliceWatcher::start);
     }
 
     @Override

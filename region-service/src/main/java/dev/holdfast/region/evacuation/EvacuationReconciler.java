@@ -15,7 +15,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.evacuation.RegionMonitor.Observation;
@@ -43,12 +43,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Takes failed regions out of service and drives evacuations, on one replica at a time. All durable state is in the
  * store, and each step is one transaction. Only regions that have failed, entirely or for one cluster, or are being
  * evacuated are keys, so no lease is held while all regions are healthy.
  */
+@Component
 final class EvacuationReconciler implements Reconciler<RegionId> {
 
     private static final Logger log = LoggerFactory.getLogger(EvacuationReconciler.class);
@@ -64,7 +66,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
     private static final Duration LEASE_DURATION = Duration.ofSeconds(3);
 
     private final LongSupplier nanoClock;
-    private final Controller<RegionId> controller;
+
     private final RegionMonitor monitor;
     private final SwitchoverRequester switchovers;
     private final EvacuationSettings settings;
@@ -92,21 +94,25 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
     }
 
     EvacuationReconciler(
-            ReconcilerRuntime runtime,
+            LongSupplier nanoClock,
             RegionMonitor monitor,
             SwitchoverRequester switchovers,
             EvacuationSettings settings) {
-        this.nanoClock = runtime.nanoClock();
+        this.nanoClock = nanoClock;
         this.monitor = monitor;
         this.switchovers = switchovers;
         this.settings = settings;
         this.clusterFailover = new ClusterFailover(monitor, settings);
-        this.controller =
-                runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval()), this);
     }
 
-    Controller<RegionId> controller() {
-        return controller;
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval());
+    }
+
+    @Override
+    public void watch(Controller<RegionId> controller, ClusterStateReplica replica) {
+        replica.onChange(_ -> controller.wakeAll());
     }
 
     /** Also samples the load on every replica, because the lease holder can be lost together with the failed region. */
@@ -156,11 +162,6 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         health.values().stream()
                 .filter(region -> region.isHealthy() && loads.known())
                 .forEach(region -> loadHistory.merge(region.region(), sample, LoadHistory::with));
-    }
-
-    @Override
-    public Optional<String> leaseName(RegionId region) {
-        return Optional.of(NAME);
     }
 
     @Override

@@ -35,13 +35,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and modifies evacuations within a store transaction. */
 @Component
-final class EvacuationService {
-
-    private final DocumentProcessor documents;
-
-    EvacuationService(DocumentProcessor documents) {
-        this.documents = documents;
-    }
+record EvacuationService(DocumentProcessor documents) {
 
     static Evacuation require(StateView view, EvacuationId id) {
         return RegionResources.evacuations(view).stream()

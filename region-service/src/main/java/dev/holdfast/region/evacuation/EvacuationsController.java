@@ -44,20 +44,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1")
 @Tag(name = "Evacuations")
-class EvacuationsController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final EvacuationService service;
-    private final RegionMonitor monitor;
-
-    EvacuationsController(
-            ClusterStateStore store, WriteExecutor writes, EvacuationService service, RegionMonitor monitor) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-        this.monitor = monitor;
-    }
+record EvacuationsController(
+        ClusterStateStore store, WriteExecutor writes, EvacuationService service, RegionMonitor monitor) {
 
     @GetMapping("/regions/{region}/health")
     @Operation(

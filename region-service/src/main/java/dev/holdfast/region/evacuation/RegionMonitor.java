@@ -31,8 +31,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Collects the health, routing controls, evacuations and load of all regions. */
+@Component
 final class RegionMonitor {
 
     private final ClusterStateStore store;
@@ -42,14 +44,11 @@ final class RegionMonitor {
 
     /** @param state supplies the replicated cluster state, which can be slightly stale */
     RegionMonitor(
-            ClusterStateStore store,
-            Supplier<ClusterState> state,
-            RegionTraffic traffic,
-            RegionHealth.Thresholds thresholds) {
+            ClusterStateStore store, Supplier<ClusterState> state, RegionTraffic traffic, EvacuationSettings settings) {
         this.store = store;
         this.state = state;
         this.traffic = traffic;
-        this.thresholds = thresholds;
+        this.thresholds = settings.toThresholds();
     }
 
     /**

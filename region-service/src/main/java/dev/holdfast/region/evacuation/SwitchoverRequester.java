@@ -19,9 +19,11 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /** Asks failover-service to switch primaries over to other regions. Never blocks the caller. */
+@Component
 final class SwitchoverRequester {
 
     private static final Logger log = LoggerFactory.getLogger(SwitchoverRequester.class);

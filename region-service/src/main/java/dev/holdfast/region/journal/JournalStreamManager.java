@@ -7,6 +7,8 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.platform.access.ClusterAccess;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,29 +16,35 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
  * Manages the open journal streams of this replica. Limits their number, runs each on its own thread, and closes all of
  * them on shutdown.
  */
+@Component
 final class JournalStreamManager implements SmartLifecycle {
 
     private final ClusterStateStore store;
     private final JournalSettings settings;
-    private final ThreadFactory threads;
+    private final ThreadFactory threads =
+            Thread.ofVirtual().name("journal-stream-", 0).factory();
     private final LongSupplier nanoClock;
     private final Semaphore permits;
     private final Set<JournalStream> open = ConcurrentHashMap.newKeySet();
     private volatile boolean running;
 
     JournalStreamManager(
-            ClusterStateStore store, JournalSettings settings, ThreadFactory threads, LongSupplier nanoClock) {
+            ClusterStateStore store, JournalSettings settings, LongSupplier nanoClock, MeterRegistry meters) {
         this.store = store;
         this.settings = settings;
-        this.threads = threads;
+
         this.nanoClock = nanoClock;
         this.permits = new Semaphore(settings.maxStreams());
+        Gauge.builder("holdfast.journal.streams", this::openStreamCount)
+                .description("Number of open journal streams on this replica")
+                .register(meters);
     }
 
     /** Opens a stream that starts after revision {@code after}, or at the current revision if that is empty. */

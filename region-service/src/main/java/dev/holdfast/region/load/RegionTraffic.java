@@ -17,8 +17,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** The recent traffic of all gateways by cluster and region. Never blocks the caller. */
+@Component
 public final class RegionTraffic {
 
     /** Two polls in a row may fail before the rates become unknown. */

@@ -2,6 +2,7 @@ package dev.holdfast.region.matrix;
 
 import dev.holdfast.api.RegionMatrixView.Link;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.region.load.RegionTraffic;
@@ -11,8 +12,10 @@ import io.micrometer.core.instrument.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.springframework.stereotype.Component;
 
 /** Exports latency and loss gauges for each pair of declared regions. */
+@Component
 final class RegionLinkMetrics {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -21,7 +24,7 @@ final class RegionLinkMetrics {
     private final MultiGauge loss;
     private final RegionTraffic traffic;
 
-    RegionLinkMetrics(MeterRegistry meters, RegionTraffic traffic) {
+    RegionLinkMetrics(MeterRegistry meters, RegionTraffic traffic, ClusterStateReplica replica) {
         this.traffic = traffic;
         this.latency = MultiGauge.builder("holdfast.region.latency")
                 .description("Connection latency from the gateways of one region to the nodes of another; the same"
@@ -32,14 +35,12 @@ final class RegionLinkMetrics {
                 .description("Percentage of recent connection attempts that failed")
                 .baseUnit("percent")
                 .register(meters);
+        replica.onChange(this::registerGauges);
+        registerGauges(replica.state());
     }
 
-    void subscribeTo(ClusterStateReplica replica) {
-        replica.onChange(
-                state -> registerGauges(state.regions().stream().map(Region::id).toList()));
-    }
-
-    private void registerGauges(List<RegionId> regions) {
+    private synchronized void registerGauges(ClusterState state) {
+        List<RegionId> regions = state.regions().stream().map(Region::id).toList();
         latency.register(toGaugeRows(
                 regions,
                 link -> link.latency()

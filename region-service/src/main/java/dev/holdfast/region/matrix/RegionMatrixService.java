@@ -24,9 +24,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /** Builds the region matrix from the reports of gateways, observers and agents. */
+@Component
 final class RegionMatrixService {
 
     private static final Logger log = LoggerFactory.getLogger(RegionMatrixService.class);

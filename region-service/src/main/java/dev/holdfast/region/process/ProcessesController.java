@@ -12,15 +12,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Serves {@code /api/v1/processes}. */
 @RestController
 @Tag(name = "Status")
-class ProcessesController {
-
-    private final ClusterStateStore store;
-    private final ReplicaReports reports;
-
-    ProcessesController(ClusterStateStore store, ReplicaReports reports) {
-        this.store = store;
-        this.reports = reports;
-    }
+record ProcessesController(ClusterStateStore store, ReplicaReports reports) {
 
     @GetMapping("/api/v1/processes")
     @Operation(operationId = "listProcesses", summary = "List processes and their versions", description = """

@@ -5,18 +5,16 @@ import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.StoreRetention;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Periodically prunes expired rows from the store, on one replica at a time. */
+@Component
 final class RetentionReconciler implements Reconciler<String> {
 
     private static final String NAME = "retention";
-
-    static final ControllerOptions OPTIONS =
-            new ControllerOptions(NAME, 1, Duration.ofMinutes(1), Duration.ofMinutes(1));
 
     private static final Logger log = LoggerFactory.getLogger(RetentionReconciler.class);
 
@@ -33,13 +31,13 @@ final class RetentionReconciler implements Reconciler<String> {
     }
 
     @Override
-    public Set<String> keys() {
-        return Set.of(NAME);
+    public ControllerOptions options() {
+        return new ControllerOptions(NAME, 1, Duration.ofMinutes(1), Duration.ofMinutes(1));
     }
 
     @Override
-    public Optional<String> leaseName(String key) {
-        return Optional.of(NAME);
+    public Set<String> keys() {
+        return Set.of(NAME);
     }
 
     @Override

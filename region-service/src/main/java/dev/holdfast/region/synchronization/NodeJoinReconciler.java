@@ -6,7 +6,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.region.synchronization.SynchronizationDecider.Attempt;
 import dev.holdfast.region.synchronization.SynchronizationDecider.Decision;
 import java.time.Duration;
@@ -15,19 +15,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Applies the decisions of {@link SynchronizationDecider} to each cluster that has joining nodes, on one replica at a
  * time. Its in-memory state is disposable: after a lease change, the new holder calls every hook again.
  */
+@Component
 final class NodeJoinReconciler implements Reconciler<ClusterId> {
 
     /** Many nodes can join at once, and each hook call uses a connection. */
@@ -46,9 +48,9 @@ final class NodeJoinReconciler implements Reconciler<ClusterId> {
 
     private final Supplier<ClusterState> state;
     private final SynchronizationHookClient hooks;
-    private final ThreadFactory threads;
+    private final Executor calls;
     private final LongSupplier nanoClock;
-    private final Controller<ClusterId> controller;
+    private volatile Runnable waker = () -> {};
     private final Map<ClusterId, Progress> progress = new ConcurrentHashMap<>();
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_HOOK_CALLS);
 
@@ -68,19 +70,23 @@ final class NodeJoinReconciler implements Reconciler<ClusterId> {
     }
 
     NodeJoinReconciler(
-            ReconcilerRuntime runtime,
-            Supplier<ClusterState> state,
-            SynchronizationHookClient hooks,
-            ThreadFactory threads) {
+            LongSupplier nanoClock, Supplier<ClusterState> state, SynchronizationHookClient hooks, Executor calls) {
         this.state = state;
         this.hooks = hooks;
-        this.threads = threads;
-        this.nanoClock = runtime.nanoClock();
-        this.controller = runtime.newController(OPTIONS, this);
+        this.calls = calls;
+        this.nanoClock = nanoClock;
     }
 
-    Controller<ClusterId> controller() {
-        return controller;
+    @Override
+    public ControllerOptions options() {
+        return OPTIONS;
+    }
+
+    @Override
+    public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
+        waker = controller::wakeAll;
+        controller.refreshKeysOnChange(replica);
+        replica.onChange(_ -> controller.wakeAll());
     }
 
     @Override
@@ -89,11 +95,6 @@ final class NodeJoinReconciler implements Reconciler<ClusterId> {
                 .filter(cluster -> !SynchronizationDecider.joiningNodes(cluster).isEmpty())
                 .map(cluster -> cluster.cluster().id())
                 .collect(Collectors.toSet());
-    }
-
-    @Override
-    public Optional<String> leaseName(ClusterId cluster) {
-        return Optional.of(OPTIONS.name());
     }
 
     @Override
@@ -128,28 +129,27 @@ final class NodeJoinReconciler implements Reconciler<ClusterId> {
         }
         current.attempts.put(node, new Attempt.InFlight());
         JoiningNode.HookRequest request = node.hookRequest().orElseThrow();
-        threads.newThread(() -> {
-                    try {
-                        SynchronizationHookClient.Result result = hooks.call(request);
-                        if (result.isSynchronized()) {
-                            current.confirmed.put(node, result.detail());
-                        } else if (!result.detail().equals(current.pendingReasons.put(node, result.detail()))) {
-                            log.info(
-                                    "node {} of cluster {} is not synchronized yet: {}",
-                                    node.id(),
-                                    node.cluster(),
-                                    result.detail());
-                        }
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    } finally {
-                        permits.release();
-                        current.attempts.put(node, retryAfter(request.interval()));
-                        // Any cluster can be waiting for the permit.
-                        controller.wakeAll();
-                    }
-                })
-                .start();
+        calls.execute(() -> {
+            try {
+                SynchronizationHookClient.Result result = hooks.call(request);
+                if (result.isSynchronized()) {
+                    current.confirmed.put(node, result.detail());
+                } else if (!result.detail().equals(current.pendingReasons.put(node, result.detail()))) {
+                    log.info(
+                            "node {} of cluster {} is not synchronized yet: {}",
+                            node.id(),
+                            node.cluster(),
+                            result.detail());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                permits.release();
+                current.attempts.put(node, retryAfter(request.interval()));
+                // Any cluster can be waiting for the permit.
+                waker.run();
+            }
+        });
     }
 
     private void markSynchronized(List<JoiningNode> nodes, String detail, Progress current, ReconcileContext context) {

@@ -33,8 +33,10 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import org.springframework.stereotype.Component;
 
 /** Calls the synchronization hook of nodes. Ignores response bodies. Thread-safe. */
+@Component
 final class SynchronizationHookClient implements AutoCloseable {
 
     /** The result of one hook call. */

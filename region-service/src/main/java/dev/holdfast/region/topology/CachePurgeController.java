@@ -24,13 +24,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Serves purges of a cluster's response cache. */
 @RestController
 @Tag(name = "Clusters")
-class CachePurgeController {
-
-    private final WriteExecutor writes;
-
-    CachePurgeController(WriteExecutor writes) {
-        this.writes = writes;
-    }
+record CachePurgeController(WriteExecutor writes) {
 
     @PostMapping("/api/v1/clusters/{id}/cache/purge")
     @Operation(operationId = "purgeResponseCache", summary = "Purge the response cache", description = """

@@ -60,20 +60,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Validates declarations, and reads and modifies clusters within a store transaction. */
 @Component
-final class ClusterService {
-
-    private final DocumentProcessor documents;
-    private final TopologyChangeDescriber describer;
-    private final SecretFiles files;
-    private final OwnAddresses own;
-
-    ClusterService(
-            DocumentProcessor documents, TopologyChangeDescriber describer, SecretFiles files, OwnAddresses own) {
-        this.own = own;
-        this.documents = documents;
-        this.describer = describer;
-        this.files = files;
-    }
+record ClusterService(
+        DocumentProcessor documents, TopologyChangeDescriber describer, SecretFiles files, OwnAddresses own) {
 
     static Cluster require(StateView view, ClusterId id) {
         return view.cluster(id)

@@ -45,7 +45,7 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping("/api/v1/clusters")
 @Tag(name = "Clusters")
-class ClustersController {
+record ClustersController(ClusterStateStore store, WriteExecutor writes, ClusterService service) {
 
     private static final String FORCE_DESCRIPTION = """
             Proceeds even if a cluster in service loses all serving nodes, all routes, a listener or its published \
@@ -53,16 +53,6 @@ class ClustersController {
     private static final String CONFIRM_DESCRIPTION = """
             The cluster ID. Required to remove or replace the backup repository of a database, or to change its \
             retention so that it can keep less.""";
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final ClusterService service;
-
-    ClustersController(ClusterStateStore store, WriteExecutor writes, ClusterService service) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-    }
 
     @GetMapping
     @ChecksClusterAccess

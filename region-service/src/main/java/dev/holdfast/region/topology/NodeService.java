@@ -53,17 +53,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads and modifies individual nodes within a store transaction. */
 @Component
-final class NodeService {
-
-    private final DocumentProcessor documents;
-    private final TopologyChangeDescriber describer;
-    private final OwnAddresses ownAddresses;
-
-    NodeService(DocumentProcessor documents, TopologyChangeDescriber describer, OwnAddresses ownAddresses) {
-        this.ownAddresses = ownAddresses;
-        this.documents = documents;
-        this.describer = describer;
-    }
+record NodeService(DocumentProcessor documents, TopologyChangeDescriber describer, OwnAddresses ownAddresses) {
 
     static Node require(StateView view, NodeId id) {
         return view.node(id)

@@ -19,15 +19,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Receives the zones that PostgreSQL agents report. */
 @RestController
 @Tag(name = "Nodes")
-class NodeZoneController {
-
-    private final WriteExecutor writes;
-    private final NodeService service;
-
-    NodeZoneController(WriteExecutor writes, NodeService service) {
-        this.writes = writes;
-        this.service = service;
-    }
+record NodeZoneController(WriteExecutor writes, NodeService service) {
 
     @PutDocument("/api/v1/clusters/{id}/nodes/{node}/zone")
     @Operation(operationId = "reportNodeZone", summary = "Report the zone of a node", description = """

@@ -58,22 +58,12 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping("/api/v1/nodes")
 @Tag(name = "Nodes")
-class NodesController {
+record NodesController(ClusterStateStore store, WriteExecutor writes, NodeService service) {
 
     private static final String FORCE_DESCRIPTION =
             "Proceeds even for the last serving node. Requires the `admin` scope and a reason.";
 
     static final String REASON_DESCRIPTION = "Reason, required with `force`.";
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final NodeService service;
-
-    NodesController(ClusterStateStore store, WriteExecutor writes, NodeService service) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-    }
 
     @GetMapping
     @ChecksClusterAccess

@@ -18,13 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Serves {@code /api/v1/ownerships}. */
 @RestController
 @Tag(name = "Clusters")
-class OwnershipsController {
-
-    private final ClusterStateStore store;
-
-    OwnershipsController(ClusterStateStore store) {
-        this.store = store;
-    }
+record OwnershipsController(ClusterStateStore store) {
 
     /**
      * A resource that was declared with an owner.

@@ -42,17 +42,7 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping("/api/v1/regions")
 @Tag(name = "Regions")
-class RegionsController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final RegionService service;
-
-    RegionsController(ClusterStateStore store, WriteExecutor writes, RegionService service) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-    }
+record RegionsController(ClusterStateStore store, WriteExecutor writes, RegionService service) {
 
     @GetMapping
     @Operation(operationId = "listRegions", summary = "List regions", description = "Sorted by ID.")

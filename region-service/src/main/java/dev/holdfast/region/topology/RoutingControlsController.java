@@ -43,7 +43,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/routing-controls")
 @Tag(name = "Routing controls")
-class RoutingControlsController {
+record RoutingControlsController(ClusterStateStore store, WriteExecutor writes, RoutingControlService service) {
 
     private static final String FORCE_DESCRIPTION =
             "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason.";
@@ -54,16 +54,6 @@ class RoutingControlsController {
     private static final String EFFECT_DESCRIPTION = """
             Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes \
             continue. Rejected if it violates a safety rule or leaves a cluster without a serving node.""";
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final RoutingControlService service;
-
-    RoutingControlsController(ClusterStateStore store, WriteExecutor writes, RoutingControlService service) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-    }
 
     @GetMapping
     @Operation(operationId = "listRoutingControls", summary = "List routing controls", description = """

@@ -31,13 +31,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and modifies safety rules within a store transaction. */
 @Component
-final class SafetyRuleService {
-
-    private final DocumentProcessor documents;
-
-    SafetyRuleService(DocumentProcessor documents) {
-        this.documents = documents;
-    }
+record SafetyRuleService(DocumentProcessor documents) {
 
     /** Returns the built-in rule and all user-defined rules, sorted by ID. */
     static List<SafetyRuleView> list(StateView view) {

@@ -33,17 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/safety-rules")
 @Tag(name = "Safety rules")
-class SafetyRulesController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final SafetyRuleService service;
-
-    SafetyRulesController(ClusterStateStore store, WriteExecutor writes, SafetyRuleService service) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-    }
+record SafetyRulesController(ClusterStateStore store, WriteExecutor writes, SafetyRuleService service) {
 
     @GetMapping
     @Operation(

@@ -17,18 +17,12 @@ import org.springframework.stereotype.Component;
 
 /** Describes topology changes for the journal, as event details and as messages. */
 @Component
-final class TopologyChangeDescriber {
+record TopologyChangeDescriber(DocumentProcessor documents) {
 
     /** An event about many nodes lists this many of each kind and counts the rest. */
     private static final int MAX_LISTED_IN_DETAILS = 100;
 
     private static final int MAX_LISTED_IN_MESSAGE = 5;
-
-    private final DocumentProcessor documents;
-
-    TopologyChangeDescriber(DocumentProcessor documents) {
-        this.documents = documents;
-    }
 
     Map<String, Object> nodeChanges(Optional<Node> before, Node after) {
         return documents.diff(before.map(NodeMapper::toFullDeclaration), NodeMapper.toFullDeclaration(after));

@@ -68,30 +68,33 @@ class AutoscalerTest {
 
     private final Controller<ClusterId> controller = new ReconcilerRuntime(
                     store, store, "me", () -> 0, new SimpleMeterRegistry())
-            .newController(
-                    new ControllerOptions("scaling", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
-                    new Reconciler<ClusterId>() {
-                        @Override
-                        public Set<ClusterId> keys() {
-                            return Set.of(SHOP);
-                        }
+            .newController(new Reconciler<ClusterId>() {
+                @Override
+                public ControllerOptions options() {
+                    return new ControllerOptions("scaling", 1);
+                }
 
-                        @Override
-                        public Optional<String> leaseName(ClusterId key) {
-                            return Optional.empty();
-                        }
+                @Override
+                public Set<ClusterId> keys() {
+                    return Set.of(SHOP);
+                }
 
-                        @Override
-                        public Duration reconcile(ClusterId key, ReconcileContext context) {
-                            WorkloadInventory inventory = store.read(WorkloadInventory::of);
-                            autoscaler.scale(
-                                    Objects.requireNonNull(inventory.workloads().get(key)),
-                                    inventory.shifts(),
-                                    observedPods(),
-                                    context);
-                            return Duration.ZERO;
-                        }
-                    });
+                @Override
+                public Optional<String> leaseName(ClusterId key) {
+                    return Optional.empty();
+                }
+
+                @Override
+                public Duration reconcile(ClusterId key, ReconcileContext context) {
+                    WorkloadInventory inventory = store.read(WorkloadInventory::of);
+                    autoscaler.scale(
+                            Objects.requireNonNull(inventory.workloads().get(key)),
+                            inventory.shifts(),
+                            observedPods(),
+                            context);
+                    return Duration.ZERO;
+                }
+            });
 
     private Map<RegionId, Map<Long, ObservedPods>> observedPods() {
         Map<RegionId, Map<Long, ObservedPods>> observed = new HashMap<>();

@@ -32,7 +32,9 @@ import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.LatencyHistogram;
+import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateChange;
@@ -63,8 +65,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,6 +108,7 @@ class WorkloadReconcilerTest {
     private TrafficRates traffic = TrafficRates.NONE;
     private boolean gatewayResponds = true;
     private int inFlight;
+    private final Map<WorkloadReconciler, Controller<?>> controllers = new HashMap<>();
     private WorkloadReconciler reconciler = newReconciler();
 
     private WorkloadReconciler newReconciler() {
@@ -111,19 +116,22 @@ class WorkloadReconcilerTest {
     }
 
     private WorkloadReconciler newReconciler(NodeTraffic gateways) {
-        return new WorkloadReconciler(
-                new ReconcilerRuntime(
-                        instrumented,
-                        store,
-                        "replica-" + idSequence.incrementAndGet(),
-                        this::nanos,
-                        new SimpleMeterRegistry()),
+        ReconcilerRuntime runtime = new ReconcilerRuntime(
+                instrumented, store, "replica-" + idSequence.incrementAndGet(), this::nanos, new SimpleMeterRegistry());
+        WorkloadReconciler created = new WorkloadReconciler(
+                runtime,
                 new HostDeployer(host -> agents.clientFor(host.agent()), Runnable::run, this::nanos, LOST_AFTER),
                 new KubernetesDeployer(Map.of(), Runnable::run, this::nanos, SecretFiles.NONE),
                 gateways,
                 () -> traffic,
                 () -> "i" + idSequence.incrementAndGet(),
                 TICK);
+        controllers.put(created, TestControllers.of(runtime, created));
+        return created;
+    }
+
+    private Controller<?> controllerOf(WorkloadReconciler owner) {
+        return Objects.requireNonNull(controllers.get(owner));
     }
 
     /** Returns a gateway that drains a node as soon as its admin state changes in the store. */
@@ -300,7 +308,7 @@ class WorkloadReconcilerTest {
         for (int i = 0; i < ticks; i++) {
             clock.advance(TICK);
             reconciler.onStoreChanged();
-            reconciler.controller().runOnce();
+            controllerOf(reconciler).runOnce();
             markRunningInstancesHealthy();
         }
     }
@@ -455,7 +463,7 @@ class WorkloadReconcilerTest {
         clock.advance(TICK.multipliedBy(4));
         reconciler = newReconciler();
         runTicks(1);
-        first.controller().runOnce();
+        controllerOf(first).runOnce();
         assertThat(gateways.trafficByGateway(SHOP)).isEmpty();
     }
 
@@ -982,7 +990,7 @@ class WorkloadReconcilerTest {
         Revision before = store.read(StateView::revision);
         for (int i = 0; i < 100; i++) {
             clock.advance(TICK);
-            reconciler.controller().runOnce();
+            controllerOf(reconciler).runOnce();
         }
         assertThat(store.<Revision>read(StateView::revision)).isEqualTo(before);
     }
@@ -1064,14 +1072,14 @@ class WorkloadReconcilerTest {
         traffic = trafficAt(300);
         runTicks(30);
         WorkloadReconciler standby = newReconciler();
-        standby.controller().runOnce();
+        controllerOf(standby).runOnce();
         int before = instrumented.transactions();
 
         for (int i = 0; i < 20; i++) {
             clock.advance(TICK);
-            reconciler.controller().runOnce();
+            controllerOf(reconciler).runOnce();
             standby.onStoreChanged();
-            standby.controller().runOnce();
+            controllerOf(standby).runOnce();
         }
 
         assertThat(instrumented.transactions()).isEqualTo(before);

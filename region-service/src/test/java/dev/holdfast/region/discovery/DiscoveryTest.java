@@ -14,7 +14,9 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.InstrumentedStore;
@@ -69,6 +71,8 @@ class DiscoveryTest {
     @SuppressWarnings("NullAway.Init") // Initialized before each test.
     private DiscoveryReconciler reconciler;
 
+    private Controller<ClusterId> controller;
+
     @BeforeEach
     void start() {
         store.change(change -> {
@@ -83,7 +87,6 @@ class DiscoveryTest {
 
     private void startWatching(String... regions) {
         reconciler = new DiscoveryReconciler(
-                new ReconcilerRuntime(instrumented, store, "me", System::nanoTime, new SimpleMeterRegistry()),
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
                 changed -> Stream.of(regions)
                         .map(region ->
@@ -91,13 +94,15 @@ class DiscoveryTest {
                         .toList(),
                 Duration.ofMillis(200));
         started.add(reconciler);
-        reconciler.start();
-        reconciler.controller().start();
+        controller = TestControllers.of(
+                new ReconcilerRuntime(instrumented, store, "me", System::nanoTime, new SimpleMeterRegistry()),
+                reconciler);
+        controller.start();
     }
 
     @AfterEach
     void stop() {
-        reconciler.controller().stop();
+        controller.stop();
         started.forEach(DiscoveryReconciler::close);
     }
 
@@ -238,7 +243,7 @@ class DiscoveryTest {
 
     @Test
     void failureInOneRegionDoesNotBlockOtherRegions() {
-        reconciler.controller().stop();
+        controller.stop();
         store.change(change -> {
             change.record(entry(EventType.CLUSTER_DECLARED));
             return change.put(region("us", "a", "b"));

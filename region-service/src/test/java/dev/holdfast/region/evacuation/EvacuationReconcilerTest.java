@@ -103,7 +103,7 @@ class EvacuationReconcilerTest {
                 instrumented,
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
                 new RegionTraffic(new TrafficClient(() -> gateways, !gateways.isEmpty(), Runnable::run), this::nanos),
-                SETTINGS.toThresholds());
+                SETTINGS);
         SwitchoverRequester requester = new SwitchoverRequester(
                 new ServiceReplicas<PrimariesApi>(
                         () -> Map.of("failover", (cluster, request) -> {
@@ -114,7 +114,7 @@ class EvacuationReconcilerTest {
                 this::nanos);
         ReconcilerRuntime runtime = new ReconcilerRuntime(
                 instrumented, store, "replica-" + ++replicas, this::nanos, new SimpleMeterRegistry());
-        return new EvacuationReconciler(runtime, monitor, requester, SETTINGS).controller();
+        return runtime.newController(new EvacuationReconciler(this::nanos, monitor, requester, SETTINGS));
     }
 
     private GatewayTrafficView trafficReport(String region) {

@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -35,6 +36,7 @@ import org.springframework.test.annotation.DirtiesContext;
 @WithInMemoryStore
 @DirtiesContext
 @Timeout(60)
+@Tag("integration")
 class JournalStreamTest {
 
     private static final Duration DAY = Duration.ofDays(1);

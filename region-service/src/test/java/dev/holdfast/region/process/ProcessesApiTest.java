@@ -7,6 +7,8 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.api.version.Version;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.Controllers;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.region.ApiTest;
 import java.time.Instant;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.http.HttpMethod;
 
 class ProcessesApiTest extends ApiTest {
@@ -23,7 +24,8 @@ class ProcessesApiTest extends ApiTest {
     private ReplicaReports reports;
 
     @Test
-    void listsObservedAndExpectedProcesses(@Qualifier("replicaReportController") Controller<?> reporter) {
+    void listsObservedAndExpectedProcesses(@Autowired Controllers controllers) {
+        Controller<?> reporter = TestControllers.named(controllers, "replica-report");
         expectSuccess(put("/api/v1/regions/eu", EU));
         expectSuccess(put("/api/v1/clusters/orders", ORDERS));
         expectSuccess(

@@ -95,6 +95,6 @@ class RetentionReconcilerTest {
 
     private Controller<String> newController(String holder) {
         return new ReconcilerRuntime(store, store, holder, () -> 0, new SimpleMeterRegistry())
-                .newController(RetentionReconciler.OPTIONS, new RetentionReconciler(store, settings));
+                .newController(new RetentionReconciler(store, settings));
     }
 }

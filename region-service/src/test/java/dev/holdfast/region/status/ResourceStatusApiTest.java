@@ -21,7 +21,8 @@ import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.declaration.AppliedBackups;
-import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.Controllers;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.model.deployment.Instance;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,19 +40,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpStatus;
-import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import tools.jackson.databind.JsonNode;
 
 class ResourceStatusApiTest extends ApiTest {
 
     private static final ClusterId ORDERS_ID = new ClusterId("orders");
 
-    /** The real controller wakes on every write, and would remove the instances under test. */
-    @MockitoBean(name = "workloadController", enforceOverride = true)
-    Controller<?> controller;
+    @AfterEach
+    void startWorkloadController(@Autowired Controllers controllers) {
+        TestControllers.named(controllers, "deployments").start();
+    }
 
     @BeforeEach
-    void declareAll() {
+    void declareAll(@Autowired Controllers controllers) {
+        // The real controller wakes on every write, and would remove the instances under test.
+        TestControllers.named(controllers, "deployments").stop();
         declareShop();
         declareOrders();
         expectSuccess(patch("/api/v1/clusters/shop", """

@@ -104,8 +104,7 @@ class NodeJoinReconcilerTest {
     private Controller<ClusterId> newController() {
         ReconcilerRuntime runtime =
                 new ReconcilerRuntime(instrumented, store, "test", () -> 0, new SimpleMeterRegistry());
-        return new NodeJoinReconciler(
-                        runtime, replica::state, hooks, Thread.ofVirtual().factory())
-                .controller();
+        return runtime.newController(
+                new NodeJoinReconciler(() -> 0, replica, hooks, Thread::startVirtualThread), replica);
     }
 }

@@ -33,6 +33,9 @@ public record ActiveFailover(
         Optional<Boolean> awaitingPoolers)
         implements ActiveFailoverBuilder.With {
 
+    /** The {@code dataLossSummary} in the evidence of a promotion that is proven to be lossless. */
+    public static final String NO_DATA_LOSS = "no acknowledged write";
+
     public enum Kind {
         AUTOMATIC_FAILOVER,
         MANUAL_FAILOVER,

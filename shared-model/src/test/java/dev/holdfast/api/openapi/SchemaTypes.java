@@ -47,7 +47,10 @@ final class SchemaTypes {
      */
     static String nameOf(Class<?> type) {
         Class<?> outer = type.getDeclaringClass();
-        return (outer != null && (outer.isRecord() || outer.isInterface()) ? nameOf(outer) : "") + type.getSimpleName();
+        if (outer == null || outer.getSimpleName().endsWith("Controller")) {
+            return type.getSimpleName();
+        }
+        return (outer.isRecord() || outer.isInterface() ? nameOf(outer) : "") + type.getSimpleName();
     }
 
     /** Returns the record component that a JSON property holds. */

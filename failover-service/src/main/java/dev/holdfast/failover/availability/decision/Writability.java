@@ -17,6 +17,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Hold;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.time.Duration;
@@ -151,7 +152,7 @@ public record Writability(State state, Instant at, String cause, Optional<Lsn> u
             FailoverConditions conditions, ClusterSnapshot cluster, NodeObservation report) {
         Instant at = conditions.snapshot().now().minus(report.age());
         Optional<Duration> stalled = report.conditions().writesStalledFor();
-        boolean unresponsive = report.postgres() == NodeObservation.Postgres.UP;
+        boolean unresponsive = report.postgres() == ServerState.UP;
         if (unresponsive && !isReplaced(conditions)) {
             return unknown(at);
         }

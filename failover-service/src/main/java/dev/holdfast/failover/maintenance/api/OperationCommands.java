@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /**
  * Plans and starts node operations within a store transaction, so that the checks still hold at commit.
  * Rejections are thrown as {@link ProblemException}.
  */
+@Component
 public final class OperationCommands {
 
     private final Supplier<UUID> ids;

@@ -52,15 +52,7 @@ import org.springframework.web.bind.annotation.RestController;
         description =
                 "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster",
         content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
-class OperationStartController {
-
-    private final OperationCommands commands;
-    private final WriteExecutor writes;
-
-    OperationStartController(OperationCommands commands, WriteExecutor writes) {
-        this.commands = commands;
-        this.writes = writes;
-    }
+record OperationStartController(OperationCommands commands, WriteExecutor writes) {
 
     @PostMapping("/nodes/{id}/drain")
     @Operation(operationId = "drainNode", summary = "Drain a node", description = """

@@ -50,12 +50,14 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /**
  * Handles operator requests and queries about primaries. Any replica can store a request; the replica that owns the
  * cluster then carries it out. Rejections are returned to clients as problem responses.
  */
-public final class FailoverCommands {
+@Component
+public final class FailoverCommands implements PrimaryRequests {
 
     /** Limits how far ahead a switchover can be scheduled, because operators would forget an older plan. */
     private static final Duration MAX_SCHEDULE_AHEAD = Duration.ofDays(30);
@@ -287,6 +289,7 @@ public final class FailoverCommands {
     }
 
     /** Applies an internal request. A rejection is returned but not journaled, because the caller retries. */
+    @Override
     public Optional<Rejection> submit(ClusterId cluster, OperatorRequest request) {
         StatusResponses responses = queryAgents(cluster);
         Function<StateChange, Outcome> work = change -> applyRequest(

@@ -42,15 +42,7 @@ import org.springframework.web.bind.annotation.RestController;
         responseCode = "409",
         description = "Rejected with `failover-rejected`; see `rejection` and `detail`",
         content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
-class FailoverController {
-
-    private final FailoverCommands commands;
-    private final PrimaryRequestHandler requestHandler;
-
-    FailoverController(FailoverCommands commands, PrimaryRequestHandler requestHandler) {
-        this.commands = commands;
-        this.requestHandler = requestHandler;
-    }
+record FailoverController(FailoverCommands commands, PrimaryRequestHandler requestHandler) {
 
     @PostMapping("/failover")
     @Operation(operationId = "startFailover", summary = "Start a failover", description = """

@@ -32,15 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(path = "/api/v1/failovers", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Failover")
 @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = PauseView.class)))
-class GlobalPauseController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-
-    GlobalPauseController(ClusterStateStore store, WriteExecutor writes) {
-        this.store = store;
-        this.writes = writes;
-    }
+record GlobalPauseController(ClusterStateStore store, WriteExecutor writes) {
 
     @GetMapping("/pause")
     @Operation(operationId = "getGlobalPause", summary = "Get the global pause")

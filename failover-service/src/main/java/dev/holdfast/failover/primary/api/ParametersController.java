@@ -24,15 +24,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "PostgreSQL")
-class ParametersController {
-
-    private final ClusterStateStore store;
-    private final FailoverCommands commands;
-
-    ParametersController(ClusterStateStore store, FailoverCommands commands) {
-        this.store = store;
-        this.commands = commands;
-    }
+record ParametersController(ClusterStateStore store, FailoverCommands commands) {
 
     @GetMapping("/parameters")
     @Operation(

@@ -20,15 +20,7 @@ import org.springframework.stereotype.Component;
  * rejection is treated like any other result: it is journaled, and replayed if the request is repeated.
  */
 @Component
-final class PrimaryRequestHandler {
-
-    private final WriteExecutor writes;
-    private final ProblemWriter problems;
-
-    PrimaryRequestHandler(WriteExecutor writes, ProblemWriter problems) {
-        this.writes = writes;
-        this.problems = problems;
-    }
+record PrimaryRequestHandler(WriteExecutor writes, ProblemWriter problems) {
 
     /**
      * Returns 202 with the primary state, or a problem response if the request is rejected. A dry run returns 200 with

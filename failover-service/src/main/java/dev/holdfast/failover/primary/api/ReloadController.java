@@ -28,18 +28,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "PostgreSQL")
-class ReloadController {
+record ReloadController(WriteExecutor writes, ClusterAgentClient agents) {
 
     /** A reload takes milliseconds, and the agent's own timeout is shorter than this. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    private final WriteExecutor writes;
-    private final ClusterAgentClient agents;
-
-    ReloadController(WriteExecutor writes, ClusterAgentClient agents) {
-        this.writes = writes;
-        this.agents = agents;
-    }
 
     @PostMapping("/reload")
     @Operation(operationId = "reloadConfigurationFiles", summary = "Reload configuration files", description = """

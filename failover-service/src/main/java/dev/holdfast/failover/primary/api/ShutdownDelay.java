@@ -15,11 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.stereotype.Component;
 
 /**
  * Delays the shutdown of this replica until running switchovers and failovers have restored writes. A machine that shuts
  * down stops a primary and this service together, and there may be no other replica to continue the switchover.
  */
+@Component
 public final class ShutdownDelay implements ApplicationListener<ContextClosedEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(ShutdownDelay.class);

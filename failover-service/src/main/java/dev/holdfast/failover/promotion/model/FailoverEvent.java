@@ -8,9 +8,6 @@ import java.util.TreeMap;
 /** An event that is journaled with a decision before it takes effect: what was decided, why, and on what evidence. */
 public record FailoverEvent(EventType type, String message, Map<String, String> evidence) {
 
-    /** The {@code dataLossSummary} in the evidence of a promotion that is proven to be lossless. */
-    public static final String NO_DATA_LOSS = "no acknowledged write";
-
     public FailoverEvent {
         evidence = Collections.unmodifiableMap(new TreeMap<>(evidence));
     }

@@ -8,6 +8,8 @@ import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -28,8 +30,8 @@ import java.util.Set;
 public record NodeObservation(
         NodeId node,
         FencingToken acceptedToken,
-        Postgres postgres,
-        Role role,
+        ServerState postgres,
+        ServerRole role,
         Promotable promotable,
         WalEnd wal,
         Optional<NodeId> upstream,
@@ -86,28 +88,6 @@ public record NodeObservation(
         public static final Duration MAX_RESPONSE_TIME = Duration.ofMillis(700);
     }
 
-    public enum Postgres {
-        /** There is no data directory. */
-        ABSENT,
-        STOPPED,
-        /** The server is starting or stopping. */
-        STARTING,
-        /**
-         * The server is up, but its WAL position is unknown because it does not respond or must replay WAL first. This
-         * state proves nothing.
-         */
-        UP,
-        RUNNING,
-        /** The server was stopped by a command and stays stopped. */
-        FENCED,
-        CRASHED
-    }
-
-    public enum Role {
-        PRIMARY,
-        STANDBY
-    }
-
     /**
      * A primary's view of its synchronous replication.
      *
@@ -146,11 +126,11 @@ public record NodeObservation(
     }
 
     public boolean isPrimary() {
-        return postgres == Postgres.RUNNING && role == Role.PRIMARY;
+        return postgres == ServerState.RUNNING && role == ServerRole.PRIMARY;
     }
 
     public boolean isConsistentStandby() {
-        return postgres == Postgres.RUNNING && role == Role.STANDBY;
+        return postgres == ServerState.RUNNING && role == ServerRole.STANDBY;
     }
 
     /** Returns whether the server may run as the primary only under a lease. This survives an agent restart. */
@@ -169,13 +149,13 @@ public record NodeObservation(
 
     /** Returns whether the node can be detached. A fenced standby is started for that purpose. */
     public boolean canBeDetached() {
-        return role == Role.STANDBY && (postgres == Postgres.RUNNING || postgres == Postgres.FENCED);
+        return role == ServerRole.STANDBY && (postgres == ServerState.RUNNING || postgres == ServerState.FENCED);
     }
 
     public boolean isDown() {
-        return postgres == Postgres.ABSENT
-                || postgres == Postgres.STOPPED
-                || postgres == Postgres.CRASHED
-                || postgres == Postgres.FENCED;
+        return postgres == ServerState.ABSENT
+                || postgres == ServerState.STOPPED
+                || postgres == ServerState.CRASHED
+                || postgres == ServerState.FENCED;
     }
 }

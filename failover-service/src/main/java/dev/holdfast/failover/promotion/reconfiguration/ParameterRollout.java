@@ -3,7 +3,6 @@ package dev.holdfast.failover.promotion.reconfiguration;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
-import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.safety.CandidateSelector;
 import dev.holdfast.failover.promotion.safety.FailoverConditions;
@@ -18,6 +17,7 @@ import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -294,7 +294,7 @@ public record ParameterRollout(FailoverConditions conditions) {
     private boolean isRunning(NodeId node) {
         return conditions
                 .freshReport(node)
-                .filter(report -> report.postgres() == NodeObservation.Postgres.RUNNING)
+                .filter(report -> report.postgres() == ServerState.RUNNING)
                 .isPresent();
     }
 

@@ -3,8 +3,6 @@ package dev.holdfast.failover.promotion.safety;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -20,6 +18,8 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,7 +158,7 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
     /** Returns whether the agent reports the primary as down, unless it was fenced and is resumed instead. */
     public boolean isPrimaryCrashed() {
         return freshReport(primary())
-                .filter(report -> report.isDown() && report.postgres() != Postgres.FENCED)
+                .filter(report -> report.isDown() && report.postgres() != ServerState.FENCED)
                 .isPresent();
     }
 
@@ -446,7 +446,7 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
                 .forEach((node, report) -> evidence.put(
                         "node." + node,
                         report.postgres() + " " + report.role() + " at " + report.position()
-                                + (report.role() == Role.STANDBY && report.isDetached() ? ", detached" : "")
+                                + (report.role() == ServerRole.STANDBY && report.isDetached() ? ", detached" : "")
                                 + ", epoch "
                                 + report.acceptedToken().epoch() + ", "
                                 + report.age().toMillis() + " ms ago"));
@@ -478,7 +478,7 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
     /** Returns whether the node was fenced in this epoch. It stays stopped until another command arrives. */
     public boolean isFenced(NodeId node) {
         return latestReport(node)
-                .filter(report -> isInCurrentEpoch(report) && report.postgres() == Postgres.FENCED)
+                .filter(report -> isInCurrentEpoch(report) && report.postgres() == ServerState.FENCED)
                 .isPresent();
     }
 
@@ -512,7 +512,8 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
         return latestReport(primary())
                 .filter(this::isInCurrentEpoch)
                 .filter(report -> (!primaryState().confirmed() && isDetached(report))
-                        || (report.postgres() == Postgres.FENCED && report.wal().stoppedCleanly()))
+                        || (report.postgres() == ServerState.FENCED
+                                && report.wal().stoppedCleanly()))
                 .map(NodeObservation::position);
     }
 
@@ -523,8 +524,8 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
     public boolean isOldPrimaryUnableToCommit() {
         boolean reportedStopped = latestReport(primary())
                 .filter(this::isInCurrentEpoch)
-                .filter(report ->
-                        report.postgres() == Postgres.FENCED || (!primaryState().confirmed() && isDetached(report)))
+                .filter(report -> report.postgres() == ServerState.FENCED
+                        || (!primaryState().confirmed() && isDetached(report)))
                 .isPresent();
         return reportedStopped || isLeaseExpired();
     }

@@ -1,12 +1,12 @@
 package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -165,7 +165,8 @@ public final class FailoverRejections {
                 && !conditions.primaryState().confirmed()
                 && conditions
                         .freshReport(conditions.primary())
-                        .filter(report -> report.role() == Role.PRIMARY && report.postgres() == Postgres.STARTING)
+                        .filter(report ->
+                                report.role() == ServerRole.PRIMARY && report.postgres() == ServerState.STARTING)
                         .isPresent();
     }
 

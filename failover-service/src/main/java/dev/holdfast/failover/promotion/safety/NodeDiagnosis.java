@@ -2,6 +2,7 @@ package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -69,8 +70,8 @@ public record NodeDiagnosis(NodeId node, String finding, String remedy) {
     /** Diagnoses a member of the cluster. */
     public static Optional<NodeDiagnosis> of(FailoverConditions conditions, NodeId node) {
         Optional<NodeObservation> latest = conditions.latestReport(node);
-        boolean awaitsServer = latest.filter(report -> report.postgres() == NodeObservation.Postgres.UP
-                        && report.age().compareTo(MAX_WAIT_FOR_SERVER) <= 0)
+        boolean awaitsServer = latest.filter(report ->
+                        report.postgres() == ServerState.UP && report.age().compareTo(MAX_WAIT_FOR_SERVER) <= 0)
                 .isPresent();
         return of(node, latest, awaitsServer || conditions.freshReport(node).isPresent());
     }

@@ -1,8 +1,9 @@
 package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,13 +28,13 @@ public record PrimaryDowntime(FailoverConditions conditions) {
         }
         Optional<Instant> stored = conditions.primaryState().downSince();
         Optional<NodeObservation> report = conditions.freshReport(conditions.primary());
-        if (report.isEmpty() || report.get().postgres() == Postgres.FENCED) {
+        if (report.isEmpty() || report.get().postgres() == ServerState.FENCED) {
             return stored;
         }
-        boolean demoted = conditions.primaryState().confirmed() && report.get().role() == NodeObservation.Role.STANDBY;
+        boolean demoted = conditions.primaryState().confirmed() && report.get().role() == ServerRole.STANDBY;
         boolean running = !demoted
-                && (report.get().postgres() == Postgres.RUNNING
-                        || report.get().postgres() == Postgres.UP
+                && (report.get().postgres() == ServerState.RUNNING
+                        || report.get().postgres() == ServerState.UP
                         || conditions.otherNodes().stream()
                                 .flatMap(node -> conditions.freshReport(node).stream())
                                 .flatMap(other -> other.upstream().stream())

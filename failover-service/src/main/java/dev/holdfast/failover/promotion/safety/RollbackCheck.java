@@ -7,6 +7,7 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.DriftStatus.Rollback;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.Comparator;
@@ -42,13 +43,13 @@ public record RollbackCheck(FailoverConditions conditions) {
                 .flatMap(node -> conditions.freshReport(node).stream())
                 .toList();
         long known = reports.stream()
-                .filter(report -> report.postgres() == NodeObservation.Postgres.RUNNING)
+                .filter(report -> report.postgres() == ServerState.RUNNING)
                 .count();
         boolean lacksQuorum = known < conditions.primaryState().guaranteed().required();
         // After a canceled switchover, the primary stopped on command, and writes should resume at once.
         boolean wasFenced = conditions
                 .latestReport(conditions.primary())
-                .filter(report -> report.postgres() == NodeObservation.Postgres.FENCED)
+                .filter(report -> report.postgres() == ServerState.FENCED)
                 .isPresent();
         return lacksQuorum
                 ? reports.size() < standbys().size() || reports.stream().anyMatch(report -> isStarting(report, true))

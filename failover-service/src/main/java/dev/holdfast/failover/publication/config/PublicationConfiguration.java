@@ -3,8 +3,7 @@ package dev.holdfast.failover.publication.config;
 import dev.holdfast.failover.config.FailoverSettings;
 import dev.holdfast.failover.publication.EndpointProvider;
 import dev.holdfast.failover.publication.EndpointProviders;
-import dev.holdfast.failover.publication.PublicationQueries;
-import dev.holdfast.failover.publication.PublicationReconciler;
+import dev.holdfast.failover.publication.PublicationTimings;
 import dev.holdfast.failover.publication.UnconfiguredEndpointProvider;
 import dev.holdfast.failover.publication.dns.DnsClient;
 import dev.holdfast.failover.publication.dns.DnsEndpointProvider;
@@ -12,21 +11,16 @@ import dev.holdfast.failover.publication.kubernetes.KubernetesEndpointProvider;
 import dev.holdfast.failover.publication.kubernetes.LazyKubernetesClient;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.publication.Publication;
-import dev.holdfast.platform.reconciler.Controller;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
 /** Configures the beans that publish endpoints. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({PublicationSettings.class, DnsSettings.class, KubernetesPublicationSettings.class})
-@Import(PublicationQueries.class)
 class PublicationConfiguration {
 
     /** Does not connect until it is first used. */
@@ -72,17 +66,7 @@ class PublicationConfiguration {
     }
 
     @Bean
-    Controller<PublicationReconciler.Key> publicationReconciler(
-            ReconcilerRuntime runtime,
-            ClusterStateReplica replica,
-            EndpointProviders endpointProviders,
-            PublicationSettings settings,
-            FailoverSettings failover) {
-        return PublicationReconciler.controller(
-                runtime,
-                replica,
-                endpointProviders,
-                settings.timings(failover.leaseTimeToLive()),
-                InstantSource.system());
+    PublicationTimings publicationTimings(PublicationSettings settings, FailoverSettings failover) {
+        return settings.timings(failover.leaseTimeToLive());
     }
 }

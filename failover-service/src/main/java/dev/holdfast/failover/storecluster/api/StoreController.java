@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = StoreController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Store")
-class StoreController {
+record StoreController(Optional<StoreReconciler> reconciler, Optional<ReplicaReporter> reporter) {
 
     static final String PATH = "/api/v1/store";
 
@@ -45,14 +45,6 @@ class StoreController {
             ProblemType.of(409, "store-not-managed", "Holdfast does not run the store");
     private static final String ACCEPTED = "Accepted; poll the URL in Location for progress";
     private static final String DRY_RUN = "Dry run: the resulting state";
-
-    private final Optional<StoreReconciler> reconciler;
-    private final Optional<ReplicaReporter> reporter;
-
-    StoreController(Optional<StoreReconciler> reconciler, Optional<ReplicaReporter> reporter) {
-        this.reporter = reporter;
-        this.reconciler = reconciler;
-    }
 
     @GetMapping
     @Operation(operationId = "getStore", summary = "Get the store cluster", description = """

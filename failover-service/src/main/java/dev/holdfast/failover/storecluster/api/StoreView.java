@@ -14,6 +14,8 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -80,7 +82,7 @@ public record StoreView(
             RegionId region,
             ZoneId zone,
             String state,
-            Optional<NodeObservation.Role> role,
+            Optional<ServerRole> role,
             Optional<NodeId> upstream,
             Optional<WalPosition> position) {}
 
@@ -104,8 +106,7 @@ public record StoreView(
     }
 
     private static StoreNodeView toNodeView(Member member, Optional<NodeObservation> report) {
-        Optional<NodeObservation> running =
-                report.filter(known -> known.postgres() == NodeObservation.Postgres.RUNNING);
+        Optional<NodeObservation> running = report.filter(known -> known.postgres() == ServerState.RUNNING);
         return new StoreNodeView(
                 member.id(),
                 member.region(),

@@ -10,9 +10,6 @@ import dev.holdfast.failover.storecluster.consensus.ConfigMapRegister;
 import dev.holdfast.failover.storecluster.consensus.ConsensusException;
 import dev.holdfast.failover.storecluster.consensus.ConsensusRegister;
 import dev.holdfast.failover.storecluster.consensus.EtcdRegister;
-import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.platform.reconciler.Controller;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
@@ -31,12 +28,14 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Configures the store cluster if any of its settings is present. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(StoreClusterConfiguration.HasSettings.class)
 @EnableConfigurationProperties(StoreClusterSettings.class)
+@Import({StoreReconciler.class, StoreJournal.class})
 class StoreClusterConfiguration {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -72,21 +71,6 @@ class StoreClusterConfiguration {
     @Nullable
     StorePlacement storePlacement(StoreClusterSettings settings) {
         return settings.hasPlacement() ? new StorePlacement(settings.members()) : null;
-    }
-
-    @Bean
-    StoreReconciler storeReconciler(ConsensusRegister register, StoreAgents agents) {
-        return new StoreReconciler(register, agents, System::nanoTime);
-    }
-
-    @Bean
-    Controller<ClusterId> storePrimaryController(ReconcilerRuntime runtime, StoreReconciler reconciler) {
-        return reconciler.controller(runtime);
-    }
-
-    @Bean
-    Controller<ClusterId> storeJournalController(ReconcilerRuntime runtime, StoreReconciler reconciler) {
-        return StoreJournal.controller(runtime, reconciler);
     }
 
     /** Looks the bundle up for each connection, which then uses a rotated certificate. */

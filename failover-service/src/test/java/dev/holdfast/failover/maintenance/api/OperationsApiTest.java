@@ -16,6 +16,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.Controllers;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -26,6 +27,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +42,6 @@ import org.springframework.http.MediaType;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
@@ -54,6 +56,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
                 + "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
 @AutoConfigureMockMvc
 @DirtiesContext
+@Tag("integration")
 class OperationsApiTest {
 
     @TestConfiguration(proxyBeanMethods = false)
@@ -87,14 +90,17 @@ class OperationsApiTest {
         }
     }
 
-    @MockitoBean
-    private Controller<OperationId> operationController;
-
     @Autowired
     private MockMvc mvc;
 
     @Autowired
     private SimulatedCluster simulation;
+
+    /** The tests run the operations themselves. */
+    @BeforeEach
+    void stopControllers(@Autowired Controllers controllers) {
+        controllers.stop();
+    }
 
     @AfterEach
     void endOperationsAndRestoreTheCluster() {

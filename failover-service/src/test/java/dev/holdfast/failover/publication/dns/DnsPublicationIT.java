@@ -21,6 +21,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -259,12 +260,11 @@ class DnsPublicationIT {
     private Controller<PublicationReconciler.Key> startReplica() {
         ClusterStateReplica replica = new ClusterStateReplica(
                 store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        Controller<PublicationReconciler.Key> controller = PublicationReconciler.controller(
+        Controller<PublicationReconciler.Key> controller = TestControllers.of(
                 new ReconcilerRuntime(store, store, "replica-" + running.size(), System::nanoTime, registry),
                 replica,
-                providers(),
-                TIMINGS,
-                InstantSource.system());
+                (owner, state) ->
+                        new PublicationReconciler(owner, state, providers(), TIMINGS, InstantSource.system()));
         replica.start();
         controller.start();
         running.add(replica);

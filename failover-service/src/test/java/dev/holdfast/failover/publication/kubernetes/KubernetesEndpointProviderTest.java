@@ -18,6 +18,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -337,16 +338,22 @@ class KubernetesEndpointProviderTest {
                 new PublishedClusterFixture(store, new Publication(Optional.empty(), Optional.of(DECLARED)));
         ClusterStateReplica replica = new ClusterStateReplica(
                 store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        Controller<PublicationReconciler.Key> controller = PublicationReconciler.controller(
+        Controller<PublicationReconciler.Key> controller = TestControllers.of(
                 new ReconcilerRuntime(store, store, "test", System::nanoTime, new SimpleMeterRegistry()),
                 replica,
-                clusterSnapshot -> clusterSnapshot.cluster().spec().publish().stream()
-                        .flatMap(publish -> publish.kubernetes().stream())
-                        .<EndpointProvider>map(this::provider)
-                        .toList(),
-                new PublicationTimings(
-                        Duration.ofMillis(100), Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofSeconds(10)),
-                InstantSource.system());
+                (owner, state) -> new PublicationReconciler(
+                        owner,
+                        state,
+                        clusterSnapshot -> clusterSnapshot.cluster().spec().publish().stream()
+                                .flatMap(publish -> publish.kubernetes().stream())
+                                .<EndpointProvider>map(this::provider)
+                                .toList(),
+                        new PublicationTimings(
+                                Duration.ofMillis(100),
+                                Duration.ofMillis(50),
+                                Duration.ofMillis(200),
+                                Duration.ofSeconds(10)),
+                        InstantSource.system()));
         try (replica) {
             controller.start();
             replica.start();

@@ -42,8 +42,7 @@ public class ApiProxyConfiguration {
             Mono<Void> shutdown,
             MeterRegistry meters) {
         List<Route> routes = Arrays.stream(UpstreamService.values())
-                .map(upstream ->
-                        buildRoute(upstream, addresses.apply(upstream.serviceId()), settings, shutdown, meters))
+                .map(upstream -> buildRoute(upstream, addresses, settings, shutdown, meters))
                 .toList();
         return () -> Flux.fromIterable(routes);
     }
@@ -56,7 +55,7 @@ public class ApiProxyConfiguration {
 
     private static Route buildRoute(
             UpstreamService upstream,
-            Supplier<List<URI>> addresses,
+            Function<ServiceId, Supplier<List<URI>>> addresses,
             ApiProxySettings settings,
             Mono<Void> shutdown,
             MeterRegistry meters) {

@@ -5,7 +5,9 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.platform.client.ReplicaSelector;
+import dev.holdfast.platform.discovery.ServiceId;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.URI;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -27,6 +30,7 @@ import org.springframework.core.Ordered;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -45,17 +49,19 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
 
     private final UpstreamService upstream;
     private final Supplier<List<URI>> addresses;
+    private final Supplier<List<URI>> failoverAddresses;
     private final ReplicaSelector<URI> replicaSelector;
     private final AtomicInteger roundRobin = new AtomicInteger();
     private final Duration perTryTimeout;
 
     ReplicaRetryFilter(
             UpstreamService upstream,
-            Supplier<List<URI>> addresses,
+            Function<ServiceId, Supplier<List<URI>>> addresses,
             ReplicaSelector<URI> replicaSelector,
             Duration perTryTimeout) {
         this.upstream = upstream;
-        this.addresses = addresses;
+        this.addresses = addresses.apply(upstream.serviceId());
+        this.failoverAddresses = addresses.apply(ServiceId.FAILOVER);
         this.replicaSelector = replicaSelector;
         this.perTryTimeout = perTryTimeout;
     }
@@ -73,7 +79,26 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                     ProblemCode.SERVICE_UNAVAILABLE,
                     "No replica of " + upstream.service() + " is configured or ready."));
         }
-        return tryReplicas(order, exchange, chain);
+        return tryReplicas(order, exchange, chain).then(Mono.defer(() -> fallBackToFailoverService(exchange, chain)));
+    }
+
+    /** A health-service of version 0.1 does not have the reports of availability. Delete this method in 0.3. */
+    private Mono<Void> fallBackToFailoverService(ServerWebExchange exchange, GatewayFilterChain chain) {
+        ServerHttpResponse response = exchange.getResponse();
+        boolean isOlder =
+                String.valueOf(response.getHeaders().getFirst(Version.HEADER)).startsWith("0.1.");
+        if (!isOlder
+                || !UpstreamService.wasServedByFailoverService(
+                        exchange.getRequest().getPath().value())) {
+            return Mono.empty();
+        }
+        List<URI> replicas = failoverAddresses.get();
+        if (replicas.isEmpty()) {
+            return Mono.error(unavailableProblem(true));
+        }
+        closeUnreadResponse(exchange);
+        ServerWebExchangeUtils.reset(exchange);
+        return tryReplicas(replicas, exchange, chain);
     }
 
     private Mono<Void> tryReplicas(List<URI> untried, ServerWebExchange exchange, GatewayFilterChain chain) {
@@ -128,10 +153,14 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
         if (!isUnavailable(exchange)) {
             return Mono.empty();
         }
+        closeUnreadResponse(exchange);
+        return Mono.error(new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
+    }
+
+    private static void closeUnreadResponse(ServerWebExchange exchange) {
         if (exchange.getAttributes().remove(CLIENT_RESPONSE_CONN_ATTR) instanceof Connection connection) {
             connection.dispose();
         }
-        return Mono.error(new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
     }
 
     private static boolean isUnavailable(ServerWebExchange exchange) {

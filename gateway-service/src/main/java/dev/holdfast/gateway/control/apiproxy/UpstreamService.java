@@ -3,6 +3,7 @@ package dev.holdfast.gateway.control.apiproxy;
 import dev.holdfast.platform.discovery.ServiceId;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A service behind the API proxy. */
 public enum UpstreamService {
@@ -28,10 +29,12 @@ public enum UpstreamService {
             "reload",
             "spares",
             "backups",
-            "upgrades",
-            "availability");
+            "upgrades");
 
     private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");
+
+    private static final Pattern REPORT_PATH =
+            Pattern.compile(API + "((clusters/[^/]+/)?availability|incidents(/.*)?)");
 
     private final String service;
     private final ServiceId serviceId;
@@ -54,6 +57,9 @@ public enum UpstreamService {
     public static Optional<UpstreamService> forPath(String path) {
         if (!path.startsWith(API)) {
             return Optional.empty();
+        }
+        if (wasServedByFailoverService(path)) {
+            return Optional.of(HEALTH);
         }
         String[] segments = path.substring(API.length()).split("/", -1);
         String last = segments[segments.length - 1];
@@ -83,16 +89,14 @@ public enum UpstreamService {
                     "evacuations",
                     "region-matrix" -> Optional.of(REGION);
             case "observers", "alerts", "alert-rules", "silences", "risks", "receivers" -> Optional.of(HEALTH);
-            case "operations",
-                    "failovers",
-                    "restores",
-                    "snapshots",
-                    "dr-plans",
-                    "drills",
-                    "store",
-                    "availability",
-                    "incidents" -> Optional.of(FAILOVER);
+            case "operations", "failovers", "restores", "snapshots", "dr-plans", "drills", "store" ->
+                Optional.of(FAILOVER);
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether health-service handles the path since version 0.2, and failover-service did before. */
+    static boolean wasServedByFailoverService(String path) {
+        return REPORT_PATH.matcher(path).matches();
     }
 }

@@ -17,15 +17,9 @@ import org.springframework.web.server.ServerWebInputException;
 import reactor.core.publisher.Mono;
 
 /** Converts exceptions to problem responses. An unexpected one is logged, and the client gets a generic message. */
-final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
+record ProblemErrorHandler(ReactiveProblemWriter problemWriter) implements ErrorWebExceptionHandler, Ordered {
 
     private static final Logger log = LoggerFactory.getLogger(ProblemErrorHandler.class);
-
-    private final ReactiveProblemWriter problemWriter;
-
-    ProblemErrorHandler(ReactiveProblemWriter problemWriter) {
-        this.problemWriter = problemWriter;
-    }
 
     /** Runs before the default Spring handlers, which respond without a body. */
     @Override

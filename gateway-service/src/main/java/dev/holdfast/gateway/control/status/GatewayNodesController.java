@@ -24,15 +24,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/gateway")
 @Tag(name = "Gateway")
-final class GatewayNodesController {
-
-    private final Supplier<RoutingState> state;
-    private final NodeActivity activity;
-
-    GatewayNodesController(Supplier<RoutingState> state, NodeActivity activity) {
-        this.state = state;
-        this.activity = activity;
-    }
+record GatewayNodesController(Supplier<RoutingState> state, NodeActivity activity) {
 
     @GetMapping("/nodes/{id}")
     @Operation(operationId = "getNodeRoutingState", summary = "Get node routing state")

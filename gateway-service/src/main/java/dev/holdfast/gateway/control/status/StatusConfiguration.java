@@ -16,10 +16,12 @@ import java.util.function.Function;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the status endpoints, which read from the shared context. */
 @Configuration(proxyBeanMethods = false)
+@Import(CallerController.class)
 public class StatusConfiguration {
 
     @Bean
@@ -40,11 +42,6 @@ public class StatusConfiguration {
                 activity::nodeView,
                 registry::isInPanic);
         return new StatusController(status, source -> new StatusFeed(source, mapper, shutdown.signal()));
-    }
-
-    @Bean
-    CallerController callerController() {
-        return new CallerController();
     }
 
     @Bean

@@ -23,17 +23,7 @@ import reactor.netty.http.server.HttpServerState;
  * Starts an entry for each request that a server receives. It works below Spring, so it logs what the client was sent,
  * whichever component produced it, and never sees the requests that the gateway makes itself.
  */
-final class AccessLog implements NettyServerCustomizer {
-
-    private final AccessLogWriter writer;
-    private final InstantSource clock;
-    private final LongSupplier nanoClock;
-
-    AccessLog(AccessLogWriter writer, InstantSource clock, LongSupplier nanoClock) {
-        this.writer = writer;
-        this.clock = clock;
-        this.nanoClock = nanoClock;
-    }
+record AccessLog(AccessLogWriter writer, InstantSource clock, LongSupplier nanoClock) implements NettyServerCustomizer {
 
     @Override
     public HttpServer apply(HttpServer server) {

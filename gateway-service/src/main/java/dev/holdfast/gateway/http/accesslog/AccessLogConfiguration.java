@@ -1,21 +1,21 @@
 package dev.holdfast.gateway.http.accesslog;
 
-import dev.holdfast.gateway.settings.NanoClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Configures the access log if it is enabled. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty("holdfast.gateway.access-log.enabled")
 @EnableConfigurationProperties(AccessLogSettings.class)
+@Import({AccessLog.class, AccessLogFilter.class})
 public class AccessLogConfiguration {
 
     private static final long MAX_FILE_BYTES = 100L * 1024 * 1024;
@@ -45,15 +45,5 @@ public class AccessLogConfiguration {
     @Nullable
     NonBlockingConsole nonBlockingConsole(AccessLogSettings settings, MeterRegistry meters) {
         return settings.file() == null ? new NonBlockingConsole(meters) : null;
-    }
-
-    @Bean
-    AccessLog accessLog(AccessLogWriter writer, InstantSource clock, NanoClock nanoClock) {
-        return new AccessLog(writer, clock, nanoClock);
-    }
-
-    @Bean
-    AccessLogFilter accessLogFilter() {
-        return new AccessLogFilter();
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.gateway.http.RequestTarget;
 import dev.holdfast.gateway.http.rules.RouteSelector;
 import dev.holdfast.gateway.routing.RouteMatch;
 import java.util.Objects;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -17,6 +18,7 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
 /** Redirects plain HTTP requests to the same URL with HTTPS on the default port, unless their route allows HTTP. */
+@ConditionalOnProperty("holdfast.gateway.tls.redirect-port")
 public final class HttpsRedirect implements WebFilter, Ordered {
 
     private final RouteSelector routes;

@@ -6,10 +6,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpExchange;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.gateway.control.ControlPlaneFixture;
 import dev.holdfast.gateway.control.FakeNodeActivity;
 import dev.holdfast.gateway.control.FakeUpstream;
 import dev.holdfast.gateway.control.FakeUpstream.RecordedRequest;
+import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -42,6 +46,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
+@Tag("integration")
 class ApiProxyTest {
 
     private static volatile RouteLocator routes = Flux::empty;
@@ -165,6 +170,26 @@ class ApiProxyTest {
         assertThat(request.header("If-Match")).contains("\"42\"");
         assertThat(request.header("X-Holdfast-On-Behalf-Of")).isEmpty();
         assertThat(request.header("Traceparent")).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.1.0, failover", "0.2.0, health"})
+    void asksFailoverServiceForIncidentsIfHealthServiceIsOlder(String version, String responder) {
+        FakeUpstream health = upstream("health");
+        health.setHandler(exchange -> {
+            exchange.getResponseHeaders().set(Version.HEADER, version);
+            FakeUpstream.json(exchange, version.equals("0.1.0") ? 404 : 200, "{\"from\":\"health\"}");
+        });
+        URI failover = upstream("failover").address();
+        routes = ApiProxyConfiguration.routes(
+                id -> () -> List.of(id == ServiceId.HEALTH ? health.address() : failover),
+                new Binder().bindOrCreate("holdfast.gateway.api-proxy", ApiProxySettings.class),
+                Mono.never(),
+                new SimpleMeterRegistry());
+        sharedPlane.publish(new RefreshRoutesEvent(routes));
+
+        assertThat(getBody(sharedPlane.clientWithScope("read"), "/api/v1/incidents?cluster=db"))
+                .isEqualTo("{\"from\":\"" + responder + "\"}");
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/receivers", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Alerts")
-class ReceiversController {
+record ReceiversController(Receivers receivers, ReplicaReports reports) {
 
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "receiver-not-found", "No such receiver");
 
@@ -48,14 +48,6 @@ class ReceiversController {
      * @param error why the delivery failed. Absent unless it did.
      */
     record ReceiverView(String id, AlertSettings.ReceiverType type, DeliveryState state, Optional<String> error) {}
-
-    private final Receivers receivers;
-    private final ReplicaReports reports;
-
-    ReceiversController(Receivers receivers, ReplicaReports reports) {
-        this.receivers = receivers;
-        this.reports = reports;
-    }
 
     @GetMapping
     @Operation(

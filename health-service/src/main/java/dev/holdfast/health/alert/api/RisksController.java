@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Lists the conditions of all alert rules that hold now. */
 @RestController
 @Tag(name = "Alerts")
-class RisksController {
+record RisksController(ClusterStateStore store, ReplicaReports reports, AlertSettings settings) {
 
     /**
      * A condition that holds now, whether or not its alert has fired.
@@ -57,16 +57,6 @@ class RisksController {
             String nextCommand,
             String runbookUrl,
             Optional<Long> alert) {}
-
-    private final ClusterStateStore store;
-    private final ReplicaReports reports;
-    private final AlertSettings settings;
-
-    RisksController(ClusterStateStore store, ReplicaReports reports, AlertSettings settings) {
-        this.store = store;
-        this.reports = reports;
-        this.settings = settings;
-    }
 
     @GetMapping(path = "/api/v1/risks", produces = MediaType.APPLICATION_JSON_VALUE)
     @ChecksClusterAccess

@@ -61,7 +61,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/silences")
 @Tag(name = "Alerts")
-class SilencesController {
+record SilencesController(ClusterStateStore store, WriteExecutor writes) {
 
     /** Keeps one team from using up the limit of all. */
     private static final int MAX_OF_TEAM = 100;
@@ -105,14 +105,6 @@ class SilencesController {
         SilenceRequest {
             labels = requireNonNullElse(labels, Map.of());
         }
-    }
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-
-    SilencesController(ClusterStateStore store, WriteExecutor writes) {
-        this.store = store;
-        this.writes = writes;
     }
 
     @GetMapping(produces = JSON)
@@ -163,10 +155,10 @@ class SilencesController {
         String caller = Caller.current().name();
         return writes.execute(request, Optional.of(body), change -> {
             ClusterAccess access = ClusterAccess.current();
-            if (!access.filter(change).test(Signal.clusterOf(body.labels()))) {
+            Predicate<Optional<ClusterId>> own = access.filter(change);
+            if (!own.test(Signal.clusterOf(body.labels()))) {
                 throw access.selection().denial("a silence without one of them as labels.cluster");
             }
-            Predicate<Optional<ClusterId>> own = access.filter(change);
             int limit = access.isLimited() ? MAX_OF_TEAM : Page.MAX_LIMIT;
             List<Silence> active = active(change);
             if (active.size() >= Page.MAX_LIMIT

@@ -7,6 +7,7 @@ import dev.holdfast.health.alert.state.AlertSettings;
 import dev.holdfast.health.notification.CursorDelivery;
 import dev.holdfast.health.notification.Subscriber;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import java.time.Duration;
@@ -56,6 +57,7 @@ public final class AlertSubscriber implements Subscriber {
     /** Returns the reconciler that delivers alerts to all receivers. */
     public static CursorDelivery newDelivery(ClusterStateStore store, Receivers receivers) {
         return new CursorDelivery(
+                options("alert-delivery"),
                 store,
                 receivers.names().stream()
                         .map(name -> new AlertSubscriber(store, receivers, name))
@@ -171,5 +173,15 @@ public final class AlertSubscriber implements Subscriber {
 
     private String registrationName() {
         return name() + "/registered";
+    }
+
+    /** Returns the options of a controller that evaluates or delivers alerts. Its crash delays them by 15 s. */
+    public static ControllerOptions options(String name) {
+        return new ControllerOptions(
+                name,
+                ControllerOptions.WORKER_PER_KEY,
+                Duration.ofSeconds(15),
+                Duration.ofSeconds(3),
+                Duration.ofSeconds(20));
     }
 }

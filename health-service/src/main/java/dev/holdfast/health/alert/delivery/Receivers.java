@@ -21,8 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Creates the senders of the configured receivers, and counts, logs and reports their attempts. Thread-safe. */
+@Component
 public final class Receivers implements SignalSource {
 
     private static final Logger log = LoggerFactory.getLogger(Receivers.class);

@@ -8,6 +8,7 @@ import dev.holdfast.health.alert.state.AlertResources;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.health.ObserverId;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -65,6 +66,11 @@ public final class StoreOutageDelivery implements Reconciler<String> {
         this.receivers = receivers;
         this.failingSince = failingSince;
         this.self = self;
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return AlertSubscriber.options("store-outage");
     }
 
     @Override

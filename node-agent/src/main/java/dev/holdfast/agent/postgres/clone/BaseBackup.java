@@ -17,7 +17,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -148,14 +147,8 @@ public final class BaseBackup {
     private record Entry(String path, boolean isDirectory) {}
 
     private List<Entry> list() throws SQLException {
-        List<Entry> entries = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(LIST_FILES)) {
-            while (rows.next()) {
-                entries.add(new Entry(rows.getString("path"), rows.getBoolean("isdir")));
-            }
-        }
-        return entries;
+        return PostgresClient.query(
+                connection, LIST_FILES, (row, _) -> new Entry(row.getString("path"), row.getBoolean("isdir")));
     }
 
     /** Reads up to the file's current end. A file that has disappeared was dropped, which WAL replay handles. */

@@ -14,15 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs {@code initdb}. */
-final class Initdb {
-
-    private final EngineSettings settings;
-    private final PostgresBinaries binaries;
-
-    Initdb(EngineSettings settings, PostgresBinaries binaries) {
-        this.settings = settings;
-        this.binaries = binaries;
-    }
+record Initdb(EngineSettings settings, PostgresBinaries binaries) {
 
     void run(Path directory, Optional<InitdbOptions> options) throws PostgresException, InterruptedException {
         Path passwordFile = directory.resolveSibling(directory.getFileName() + ".password");

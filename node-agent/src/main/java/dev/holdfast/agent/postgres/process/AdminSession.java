@@ -3,8 +3,6 @@ package dev.holdfast.agent.postgres.process;
 import static java.util.Objects.requireNonNullElse;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -104,22 +102,17 @@ public final class AdminSession implements AutoCloseable {
      * @throws SQLException if the query fails
      */
     public List<List<String>> rows(String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            List<List<String>> rows = new ArrayList<>();
-            try (ResultSet result = statement.executeQuery()) {
-                while (result.next()) {
+        return PostgresClient.query(
+                connection,
+                sql,
+                (result, _) -> {
                     List<String> row = new ArrayList<>();
                     for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
                         row.add(requireNonNullElse(result.getString(column), ""));
                     }
-                    rows.add(row);
-                }
-            }
-            return rows;
-        }
+                    return row;
+                },
+                parameters);
     }
 
     /**

@@ -6,11 +6,9 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.SlotName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,27 +58,10 @@ final class ObservationQuery {
     private ObservationQuery() {}
 
     static ServerObservation observe(Connection connection) throws SQLException {
-        List<Standby> standbys = new ArrayList<>();
-        List<ReplicationSlot> slots = new ArrayList<>();
-        // The driver caches only prepared statements. Otherwise, the server would plan the queries for every poll.
-        try (PreparedStatement standbyQuery = connection.prepareStatement(STANDBYS);
-                PreparedStatement slotQuery = connection.prepareStatement(SLOTS);
-                PreparedStatement serverQuery = connection.prepareStatement(OBSERVE)) {
-            try (ResultSet row = standbyQuery.executeQuery()) {
-                while (row.next()) {
-                    standbys.add(readStandby(row));
-                }
-            }
-            try (ResultSet row = slotQuery.executeQuery()) {
-                while (row.next()) {
-                    slots.add(readSlot(row));
-                }
-            }
-            try (ResultSet row = serverQuery.executeQuery()) {
-                row.next();
-                return readObservation(row, standbys, slots);
-            }
-        }
+        List<Standby> standbys = PostgresClient.query(connection, STANDBYS, (row, _) -> readStandby(row));
+        List<ReplicationSlot> slots = PostgresClient.query(connection, SLOTS, (row, _) -> readSlot(row));
+        return PostgresClient.query(connection, OBSERVE, (row, _) -> readObservation(row, standbys, slots))
+                .getFirst();
     }
 
     private static ServerObservation readObservation(ResultSet row, List<Standby> standbys, List<ReplicationSlot> slots)

@@ -6,25 +6,25 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads {@code postmaster.pid}. A server that was killed leaves a stale file behind. */
-final class PidFile {
+public final class PidFile {
 
     /** Zero-based. */
     private static final int STATUS_LINE = 7;
 
     private final Path file;
 
-    PidFile(Path data) {
+    public PidFile(Path data) {
         this.file = data.resolve("postmaster.pid");
     }
 
-    Optional<Long> pid() {
+    public Optional<Long> pid() {
         return readLine(0)
                 .filter(pid -> pid.chars().allMatch(Character::isDigit) && !pid.isEmpty())
                 .map(Long::parseLong);
     }
 
     /** Returns the postmaster's status, such as {@code ready} or {@code stopping}. */
-    Optional<String> status() {
+    public Optional<String> status() {
         return readLine(STATUS_LINE);
     }
 

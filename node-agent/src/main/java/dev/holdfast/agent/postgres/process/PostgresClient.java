@@ -14,20 +14,17 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.commons.dbcp2.PoolableConnection;
 import org.apache.commons.dbcp2.PoolableConnectionFactory;
 import org.apache.commons.dbcp2.PoolingDataSource;
@@ -38,6 +35,10 @@ import org.postgresql.PGConnection;
 import org.postgresql.jdbc.PreferQueryMode;
 import org.postgresql.util.PSQLException;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** An SQL client for the node's own server or its upstream. Every call has a timeout. */
 public final class PostgresClient implements AutoCloseable {
@@ -90,7 +91,7 @@ public final class PostgresClient implements AutoCloseable {
     private final Optional<PoolingDataSource<?>> pool;
 
     /** Creates a client that opens a new connection for each query. */
-    PostgresClient(Endpoint address, String username, String password, ReplicationTls tls) {
+    public PostgresClient(Endpoint address, String username, String password, ReplicationTls tls) {
         this(address, username, () -> password, tls, Optional.empty(), Optional.empty());
     }
 
@@ -241,14 +242,9 @@ public final class PostgresClient implements AutoCloseable {
      */
     public static Optional<String> queryValue(Connection connection, String sql, Object... parameters)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            try (ResultSet result = statement.executeQuery()) {
-                return result.next() ? Optional.ofNullable(result.getString(1)) : Optional.empty();
-            }
-        }
+        return query(connection, sql, (row, _) -> Optional.ofNullable(row.getString(1)), parameters).stream()
+                .findFirst()
+                .orElse(Optional.empty());
     }
 
     /**
@@ -256,15 +252,24 @@ public final class PostgresClient implements AutoCloseable {
      *
      * @throws SQLException if the query fails, or exceeds the connection's timeout
      */
-    public static List<String> queryStrings(Connection connection, String query) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(query);
-                ResultSet row = statement.executeQuery()) {
-            while (row.next()) {
-                values.add(row.getString(1));
-            }
+    public static List<String> queryStrings(Connection connection, String sql) throws SQLException {
+        return query(connection, sql, (row, _) -> row.getString(1));
+    }
+
+    /**
+     * Maps every row of a query.
+     *
+     * @throws SQLException if the query fails, or exceeds the connection's timeout
+     */
+    public static <T> List<T> query(Connection connection, String sql, RowMapper<T> mapper, Object... parameters)
+            throws SQLException {
+        try {
+            JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+            return jdbc.sql(sql).params(parameters).query(mapper).list();
+        } catch (DataAccessException e) {
+            // Callers classify errors by SQLSTATE.
+            throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getMessage(), e);
         }
-        return values;
     }
 
     /**
@@ -278,23 +283,14 @@ public final class PostgresClient implements AutoCloseable {
 
     /** Only a logical WAL sender is connected to a database. */
     Postmaster.PhysicalSenders physicalSenders(Duration timeout) throws PostgresException {
-        return withConnection(timeout, connection -> {
-            Set<Long> all = new HashSet<>();
-            Set<Long> standbys = new HashSet<>();
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("""
-                            SELECT a.pid, s.slot_name FROM pg_stat_activity AS a
-                            LEFT JOIN pg_replication_slots AS s ON s.active_pid = a.pid
-                            WHERE a.backend_type = 'walsender' AND a.datid IS NULL""")) {
-                while (row.next()) {
-                    all.add(row.getLong("pid"));
-                    if (ObservationQuery.readText(row, "slot_name").startsWith(SlotName.PREFIX)) {
-                        standbys.add(row.getLong("pid"));
-                    }
-                }
-            }
-            return new Postmaster.PhysicalSenders(all, standbys);
-        });
+        Map<Long, String> slots = queryMap(
+                timeout, """
+                SELECT a.pid, s.slot_name FROM pg_stat_activity AS a
+                LEFT JOIN pg_replication_slots AS s ON s.active_pid = a.pid
+                WHERE a.backend_type = 'walsender' AND a.datid IS NULL""", (row, _) -> Map.entry(row.getLong("pid"), ObservationQuery.readText(row, "slot_name")));
+        Set<Long> all = Set.copyOf(slots.keySet());
+        slots.values().removeIf(slot -> !slot.startsWith(SlotName.PREFIX));
+        return new Postmaster.PhysicalSenders(all, slots.keySet());
     }
 
     /**
@@ -303,19 +299,19 @@ public final class PostgresClient implements AutoCloseable {
      * @throws PostgresException if no connection can be opened, or the query fails or times out
      */
     public Map<String, String> hotStandbyLimits(Duration timeout) throws PostgresException {
-        return withConnection(timeout, connection -> {
-            Map<String, String> found = new HashMap<>();
-            try (PreparedStatement statement =
-                    connection.prepareStatement("SELECT name, setting FROM pg_settings WHERE name = ANY (?)")) {
-                statement.setArray(1, connection.createArrayOf("text", ServerParameters.HOT_STANDBY_LIMITS.toArray()));
-                try (ResultSet row = statement.executeQuery()) {
-                    while (row.next()) {
-                        found.put(ObservationQuery.readText(row, "name"), ObservationQuery.readText(row, "setting"));
-                    }
-                }
-            }
-            return found;
-        });
+        String names = String.join(",", ServerParameters.HOT_STANDBY_LIMITS);
+        return queryMap(
+                timeout,
+                "SELECT name, setting FROM pg_settings WHERE name = ANY (string_to_array(?, ','))",
+                (row, _) -> Map.entry(row.getString(1), row.getString(2)),
+                names);
+    }
+
+    private <K, V> Map<K, V> queryMap(
+            Duration timeout, String sql, RowMapper<Map.Entry<K, V>> mapper, Object... parameters)
+            throws PostgresException {
+        return withConnection(timeout, connection -> query(connection, sql, mapper, parameters)).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first, HashMap::new));
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * with the same working directory, such as an archive command or an operator's shell, are excluded. The lease watchdog
  * uses the same rules.
  */
-final class PostgresProcesses {
+public final class PostgresProcesses {
 
     private static final Path PROC = Path.of("/proc");
 
@@ -38,7 +38,7 @@ final class PostgresProcesses {
     private PostgresProcesses() {}
 
     /** Returns all running processes of the server, in no particular order. */
-    static List<ProcessHandle> list(Path data) {
+    public static List<ProcessHandle> list(Path data) {
         try (Stream<Path> entries = Files.list(PROC)) {
             return entries.map(entry -> String.valueOf(entry.getFileName()))
                     .filter(name -> name.chars().allMatch(Character::isDigit))
@@ -54,17 +54,17 @@ final class PostgresProcesses {
     }
 
     /** Returns the process with this PID, if it is running in the data directory. */
-    static Optional<ProcessHandle> find(long pid, Path data) {
+    public static Optional<ProcessHandle> find(long pid, Path data) {
         return ProcessHandle.of(pid).filter(PostgresProcesses::isAlive).filter(process -> runsIn(pid, data));
     }
 
     /** Returns the archiver, identified by its process title, or empty if there is none. */
-    static Optional<ProcessHandle> findArchiver(Path data) {
+    public static Optional<ProcessHandle> findArchiver(Path data) {
         return findByTitle(ARCHIVER_TITLE, data).findFirst();
     }
 
     /** Returns the WAL senders, physical and logical. */
-    static List<ProcessHandle> walSenders(Path data) {
+    public static List<ProcessHandle> walSenders(Path data) {
         return findByTitle(WAL_SENDER_TITLE, data).toList();
     }
 
@@ -74,7 +74,7 @@ final class PostgresProcesses {
     }
 
     /** Unlike {@link ProcessHandle#isAlive}, returns false for a zombie. */
-    static boolean isAlive(ProcessHandle process) {
+    public static boolean isAlive(ProcessHandle process) {
         if (!process.isAlive()) {
             return false;
         }

@@ -348,8 +348,10 @@ public final class Postmaster {
     /**
      * Sends a signal; Java itself can send only SIGTERM and SIGKILL. Waits until the signal is sent, even if the thread
      * is interrupted, because the next task relies on it. A process that has already exited is not an error.
+     *
+     * @throws PostgresException if the signal cannot be sent
      */
-    static void signal(String signal, long pid) throws PostgresException {
+    public static void signal(String signal, long pid) throws PostgresException {
         try {
             // The shell builtin: minimal systems have no kill executable.
             Process kill = new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid))

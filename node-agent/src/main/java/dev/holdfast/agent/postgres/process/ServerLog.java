@@ -53,7 +53,7 @@ public final class ServerLog {
     }
 
     /** Returns the last lines, joined into one. */
-    String tail(int lines) {
+    public String tail(int lines) {
         try {
             return String.join(" / ", output.lastLines(lines));
         } catch (IOException e) {

@@ -5,10 +5,7 @@ import dev.holdfast.agent.postgres.UpgradeNames;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,13 +161,9 @@ final class CommitSettingAudit {
     }
 
     private static List<SessionDefault> sessionDefaults(Connection connection) throws SQLException {
-        List<SessionDefault> found = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SESSION_DEFAULTS)) {
-            while (row.next()) {
-                found.add(new SessionDefault(row.getLong(1), row.getLong(2), row.getString(3)));
-            }
-        }
-        return found;
+        return PostgresClient.query(
+                connection,
+                SESSION_DEFAULTS,
+                (row, _) -> new SessionDefault(row.getLong(1), row.getLong(2), row.getString(3)));
     }
 }

@@ -9,10 +9,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,16 +70,8 @@ public final class DurabilityAudit {
      * @throws PostgresException if the server cannot be queried; the previous result is kept
      */
     public void checkSubscriptions() throws PostgresException {
-        subscriptions = local.withConnection(connection -> {
-            List<String> names = new ArrayList<>();
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(SUBSCRIPTIONS)) {
-                while (row.next()) {
-                    names.add(row.getString(1));
-                }
-            }
-            return List.copyOf(names);
-        });
+        subscriptions =
+                List.copyOf(local.withConnection(connection -> PostgresClient.queryStrings(connection, SUBSCRIPTIONS)));
     }
 
     /** Returns the result of the last successful {@link #checkSubscriptions}. Thread-safe. */
@@ -120,17 +109,13 @@ public final class DurabilityAudit {
     }
 
     private static List<Sender> querySenders(Connection connection) throws SQLException {
-        List<Sender> senders = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SENDERS)) {
-            while (row.next()) {
-                senders.add(new Sender(
+        return PostgresClient.query(
+                connection,
+                SENDERS,
+                (row, _) -> new Sender(
                         row.getInt("pid"),
                         row.getString("application_name"),
                         row.getString("slot_name"),
                         row.getString("client")));
-            }
-        }
-        return senders;
     }
 }

@@ -9,8 +9,6 @@ import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.agent.postgres.wal.WalDivergence;
 import dev.holdfast.model.postgres.Lsn;
 import java.nio.ByteBuffer;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.util.Optional;
 
 /**
@@ -21,7 +19,7 @@ import java.util.Optional;
  * ahead. Each record contains the position of its predecessor and a checksum, so the last pages show the difference.
  * Only intact records count, because a damaged page is no evidence against the other server.
  */
-final class WalComparison {
+record WalComparison(LocalServer local) {
 
     /** How this node's WAL relates to the upstream's. */
     enum Result {
@@ -31,12 +29,6 @@ final class WalComparison {
         DIVERGED,
         /** The node has WAL that the upstream lacks, and the timeline history does not show where that begins. */
         CONFLICTING
-    }
-
-    private final LocalServer local;
-
-    WalComparison(LocalServer local) {
-        this.local = local;
     }
 
     /**
@@ -98,18 +90,16 @@ final class WalComparison {
         }
         ByteBuffer expected = own.get().bytes();
         String file = "pg_wal/" + WalDirectory.segmentName(upstreamTimeline, position.value() - 1, segmentSize);
-        Optional<ByteBuffer> actual = source.withConnection(local.timeouts().call(), connection -> {
-            try (PreparedStatement statement =
-                    connection.prepareStatement("SELECT pg_read_binary_file(?, ?, ?, true)")) {
-                statement.setString(1, file);
-                statement.setLong(2, own.get().offset());
-                statement.setLong(3, expected.remaining());
-                try (ResultSet row = statement.executeQuery()) {
-                    return Optional.ofNullable(row.next() ? row.getBytes(1) : null)
-                            .map(ByteBuffer::wrap);
-                }
-            }
-        });
+        Optional<ByteBuffer> actual = source.withConnection(
+                local.timeouts().call(),
+                connection -> PostgresClient.query(
+                                connection,
+                                "SELECT pg_read_binary_file(?, ?, ?, true)",
+                                (row, _) -> Optional.ofNullable(row.getBytes(1)).map(ByteBuffer::wrap),
+                                file,
+                                own.get().offset(),
+                                (long) expected.remaining())
+                        .getFirst());
         if (actual.isEmpty()) {
             return local.dataDirectory().isMarkedAhead();
         }

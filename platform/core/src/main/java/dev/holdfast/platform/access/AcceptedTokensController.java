@@ -11,13 +11,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Gives the hashes of the stored tokens to the gateways, which have no access to the store. */
 @Hidden
 @RestController
-final class AcceptedTokensController {
-
-    private final ClusterStateStore store;
-
-    AcceptedTokensController(ClusterStateStore store) {
-        this.store = store;
-    }
+record AcceptedTokensController(ClusterStateStore store) {
 
     @GetMapping(path = AcceptedToken.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
     List<AcceptedToken> list() {

@@ -11,19 +11,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 
 /** Accepts stored tokens and enforces grants in a control service, and records denials. */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@Import({ClusterAccessInterceptor.class, AcceptedTokensController.class, DenialJournal.class})
 public class AccessAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(AccessAutoConfiguration.class);
-
-    @Bean
-    ClusterAccessInterceptor clusterAccessInterceptor(ClusterStateStore store, List<ClusterOwnership> owners) {
-        return new ClusterAccessInterceptor(store, owners);
-    }
 
     @Bean
     MappedInterceptor clusterAccessMapping(ClusterAccessInterceptor interceptor) {
@@ -42,15 +39,5 @@ public class AccessAutoConfiguration {
             log.warn("Cannot read the stored tokens: {}", e.getMessage());
             return Optional.empty();
         }
-    }
-
-    @Bean
-    AcceptedTokensController acceptedTokensController(ClusterStateStore store) {
-        return new AcceptedTokensController(store);
-    }
-
-    @Bean
-    DenialJournal denialJournal(ClusterStateStore store) {
-        return new DenialJournal(store, System::nanoTime);
     }
 }

@@ -5,8 +5,10 @@ import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenHolder;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.authentication.TokenIntrospector;
@@ -61,6 +63,8 @@ final class ClusterAccessInterceptor implements HandlerInterceptor, GrantEnforce
                                 new ClusterOwnership(
                                         "nodes",
                                         (view, id) -> view.node(new NodeId(id)).map(Node::cluster)),
+                                new ClusterOwnership("failovers", (_, id) -> FailoverIds.parseClusterId(id)),
+                                new ClusterOwnership("incidents", (_, id) -> Incident.parseClusterId(id)),
                                 operations("operations"),
                                 operations("restores")))
                 .collect(Collectors.toUnmodifiableMap(ClusterOwnership::collection, owner -> owner));

@@ -7,11 +7,12 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.context.annotation.Import;
 
 /** Makes a control service serve the routing feed. */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@Import(RoutingFeedController.class)
 public class RoutingFeedAutoConfiguration {
 
     @Bean
@@ -23,10 +24,5 @@ public class RoutingFeedAutoConfiguration {
                         .findFirst(),
                 () -> UUID.randomUUID().toString(),
                 System::nanoTime);
-    }
-
-    @Bean
-    RoutingFeedController routingFeedController(RoutingFeed feed, JsonMapper mapper) {
-        return new RoutingFeedController(feed, mapper, System::nanoTime);
     }
 }

@@ -1,9 +1,12 @@
 package dev.holdfast.platform.operation;
 
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -46,11 +49,12 @@ public final class OperationEngine implements Reconciler<OperationId> {
     /**
      * The name and timing of an engine.
      *
+     * @param controller the options of the controller that runs the engine
      * @param service the actor of journal events
      * @param tickInterval the maximum interval between decisions on an operation
      * @param resumeGrace the minimum time that a running step gets after an outage of its replica or the store
      */
-    public record Options(String service, Duration tickInterval, Duration resumeGrace) {}
+    public record Options(ControllerOptions controller, String service, Duration tickInterval, Duration resumeGrace) {}
 
     private record CachedKeys(Revision revision, long connectionCount, Set<OperationId> ids) {}
 
@@ -81,6 +85,17 @@ public final class OperationEngine implements Reconciler<OperationId> {
         Gauge.builder("holdfast.operations.running", runs, Map::size)
                 .description("Operations running on this replica")
                 .register(meters);
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return options.controller();
+    }
+
+    @Override
+    public void watch(Controller<OperationId> controller, ClusterStateReplica replica) {
+        controller.refreshKeysOnChange(replica);
+        replica.onChange(_ -> controller.wakeAll());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.operation;
 
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -45,6 +46,7 @@ public final class OperationScheduler implements Reconciler<String> {
         }
     }
 
+    private final ControllerOptions options;
     private final ClusterStateStore store;
     private final Supplier<Map<String, Schedule>> schedules;
 
@@ -53,9 +55,16 @@ public final class OperationScheduler implements Reconciler<String> {
      *
      * @param schedules supplies the current schedules from memory, by a name that is unique among all services
      */
-    public OperationScheduler(ClusterStateStore store, Supplier<Map<String, Schedule>> schedules) {
+    public OperationScheduler(
+            ControllerOptions options, ClusterStateStore store, Supplier<Map<String, Schedule>> schedules) {
+        this.options = options;
         this.store = store;
         this.schedules = schedules;
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return options;
     }
 
     @Override

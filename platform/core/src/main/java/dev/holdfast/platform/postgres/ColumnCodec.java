@@ -8,7 +8,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Serializes values to columns and back. Unknown JSON fields are ignored, because older services must read what newer
@@ -41,6 +43,11 @@ final class ColumnCodec {
     /** Returns the document that replaces {@code stored}, with the fields that only a later version knows. */
     static <T> String rewrite(Optional<String> stored, T document, Class<T> type) {
         return stored.map(json -> REWRITER.rewrite(json, document, type)).orElseGet(() -> write(document));
+    }
+
+    /** Returns a node that is written as exactly this JSON text. */
+    static JsonNode raw(String json) {
+        return JSON.getNodeFactory().rawValueNode(new RawValue(json));
     }
 
     static Map<String, String> readLabels(String json) {

@@ -15,7 +15,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Stores the history of availability in PostgreSQL. */
-final class PostgresAvailabilityHistory implements AvailabilityHistory {
+record PostgresAvailabilityHistory(StoreTransactions transactions, JdbcClient jdbc, JdbcTemplate batches)
+        implements AvailabilityHistory {
 
     private static final int MAX_INCIDENTS_PER_CLUSTER = 1000;
 
@@ -41,16 +42,6 @@ final class PostgresAvailabilityHistory implements AvailabilityHistory {
             ON CONFLICT (id) DO UPDATE SET document = excluded.document
             WHERE ((incident.document ->> 'until')::timestamptz, NOT (incident.document -> 'ongoing')::boolean)
                 <= ((excluded.document ->> 'until')::timestamptz, NOT (excluded.document -> 'ongoing')::boolean)""";
-
-    private final StoreTransactions transactions;
-    private final JdbcClient jdbc;
-    private final JdbcTemplate batches;
-
-    PostgresAvailabilityHistory(StoreTransactions transactions, JdbcClient jdbc, JdbcTemplate batches) {
-        this.transactions = transactions;
-        this.jdbc = jdbc;
-        this.batches = batches;
-    }
 
     @Override
     public void add(List<Rollup> measurements, List<Incident> incidents) {

@@ -11,9 +11,6 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
@@ -26,7 +23,6 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.platform.store.TransactionAbortedException;
 import dev.holdfast.platform.store.operation.Operation;
-import java.sql.ResultSet;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -39,8 +35,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A transaction that holds the lock on the revision counter. The lock makes a version check followed by a write an
@@ -213,19 +207,8 @@ final class PostgresChange extends PostgresView implements StateChange {
         return next.stream().map(NodeRow::toNode).toList();
     }
 
-    private record StoredDocument(Revision version, String json) {}
-
-    /** Runs a query for an ID, a version and a document. */
-    private static Map<String, StoredDocument> documentsById(JdbcClient.StatementSpec query) {
-        Map<String, StoredDocument> documents = new HashMap<>();
-        query.query((ResultSet row) -> {
-            documents.put(row.getString(1), new StoredDocument(new Revision(row.getLong(2)), row.getString(3)));
-        });
-        return documents;
-    }
-
     /** Returns one value of each row as an array, which is a single bind parameter. */
-    private static <R> @Nullable String[] column(Collection<R> rows, Function<R, @Nullable String> value) {
+    static <R> @Nullable String[] column(Collection<R> rows, Function<R, @Nullable String> value) {
         return rows.stream().map(value).toArray(String[]::new);
     }
 
@@ -282,110 +265,37 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public ClusterSpares put(ClusterSpares spares) {
-        Optional<ClusterSparesRow> stored =
-                tables.spares().findById(spares.cluster().value());
-        requireVersion("spares of " + spares.cluster(), stored.map(old -> new Revision(old.version)), spares.version());
-        ClusterSparesRow row = new ClusterSparesRow(spares.withVersion(latest), stored);
-        save(tables.spares(), row);
-        return row.toSpares();
-    }
-
-    @Override
-    public void purgeCache(ClusterId cluster) {
-        save(
-                tables.cachePurges(),
-                new CachePurgeRow(cluster, latest, cachePurge(cluster).isEmpty()));
-    }
-
-    @Override
-    public GlobalPause put(GlobalPause pause) {
-        Optional<FailoverPauseRow> stored = tables.pause().findById(FailoverPauseRow.KEY);
-        requireVersion("global pause", stored.map(old -> new Revision(old.version)), pause.version());
-        GlobalPause next = pause.withVersion(latest);
-        save(tables.pause(), new FailoverPauseRow(next, stored));
-        return next;
-    }
-
-    @Override
-    public void deleteGlobalPause() {
-        requireRecorded();
-        checkDeadline();
-        tables.pause().deleteAll();
-    }
-
-    @Override
-    public List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls) {
-        if (controls.isEmpty()) {
-            return List.of();
-        }
-        @Nullable String[] ids = column(controls, control -> control.id().value());
-        Map<String, StoredDocument> stored =
-                documentsById(jdbc.sql("SELECT id, version, control FROM routing_control WHERE id = ANY(:ids)")
-                        .param("ids", ids));
-        List<RoutingControl> next = new ArrayList<>();
-        List<String> documents = new ArrayList<>();
-        for (RoutingControl control : controls) {
-            Optional<StoredDocument> old =
-                    Optional.ofNullable(stored.get(control.id().value()));
-            requireVersion("routing control " + control.id(), old.map(StoredDocument::version), control.version());
-            next.add(control.withVersion(latest));
-            documents.add(ColumnCodec.rewrite(old.map(StoredDocument::json), next.getLast(), RoutingControl.class));
-        }
-        checkDeadline();
-        jdbc.sql("""
-                    INSERT INTO routing_control (version, id, region_id, cluster_id, control)
-                    SELECT :version, * FROM unnest(:id, :region, :cluster, CAST(:control AS jsonb[]))
-                    ON CONFLICT (id) DO UPDATE SET control = excluded.control, version = excluded.version\
-                    """)
-                .param("version", latest.value())
-                .param("id", ids)
-                .param("region", column(next, control -> control.id().region().value()))
-                .param(
-                        "cluster",
-                        column(
-                                next,
-                                control -> control.id()
-                                        .cluster()
-                                        .map(ClusterId::value)
-                                        .orElse(null)))
-                .param("control", documents.toArray(String[]::new))
-                .update();
-        return next;
-    }
-
-    @Override
     public <T> List<T> putResources(ResourceType<T> type, Collection<T> resources) {
         if (resources.isEmpty()) {
             return List.of();
         }
-        @Nullable
-        String[] keys = column(resources, resource -> type.idOf(resource).key());
-        Map<String, ResourceRow> stored = new HashMap<>();
-        tables.resources().findByKeys(type.kind(), keys).forEach(row -> stored.put(row.id.name(), row));
+        ResourceTable table = ResourceTable.of(type.kind());
+        List<String> keys =
+                resources.stream().map(resource -> type.idOf(resource).key()).toList();
+        Map<String, ResourceTable.Document> stored = new HashMap<>();
+        table.find(jdbc, type.kind(), keys).forEach(document -> stored.put(document.key(), document));
         List<T> next = new ArrayList<>();
-        List<ResourceRow> rows = new ArrayList<>();
-        for (T resource : resources) {
-            ResourceType.Id id = type.idOf(resource);
-            Optional<ResourceRow> old = Optional.ofNullable(stored.get(id.key()));
+        List<StoredResource> rows = new ArrayList<>();
+        for (T given : resources) {
+            ResourceType.Id id = type.idOf(given);
+            Optional<ResourceTable.Document> old = Optional.ofNullable(stored.get(id.key()));
             requireVersion(
                     id.toString(),
-                    old.map(row -> new Revision(row.version)),
-                    type.version().apply(resource));
-            next.add(type.withVersion().apply(resource, latest));
-            rows.add(new ResourceRow(type, next.getLast(), old.map(row -> row.document), cipher));
+                    old.map(ResourceTable.Document::version),
+                    type.version().apply(given));
+            T resource = type.withVersion().apply(given, latest);
+            String json = ColumnCodec.rewrite(old.map(row -> cipher.decrypt(row.json())), resource, type.javaType());
+            next.add(resource);
+            rows.add(new StoredResource(
+                    id,
+                    type.cluster().apply(resource),
+                    type.region().apply(resource),
+                    type.parent().apply(resource),
+                    ColumnCodec.raw(json),
+                    latest));
         }
         checkDeadline();
-        tables.resources()
-                .upsertAll(
-                        type.kind(),
-                        latest.value(),
-                        keys,
-                        column(rows, row -> row.cluster),
-                        column(rows, row -> row.region),
-                        column(rows, row -> row.parentKind),
-                        column(rows, row -> row.parentKey),
-                        column(rows, row -> row.document));
+        table.write(jdbc, rows, cipher, true);
         return next;
     }
 
@@ -394,7 +304,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         requireRecorded();
         checkDeadline();
         if (!ids.isEmpty()) {
-            tables.resources().deleteByKeys(column(ids, ResourceType.Id::kind), column(ids, ResourceType.Id::key));
+            ResourceTable.delete(jdbc, ids);
         }
     }
 
@@ -411,18 +321,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public void insertResources(Collection<StoredResource> resources) {
         requireRecorded();
         checkDeadline();
-        List<StoredResource> rows = resources.stream()
-                .map(resource -> resource.withDocument(
-                        ColumnCodec.read(cipher.encrypt(ColumnCodec.write(resource.document())), JsonNode.class)))
-                .toList();
-        // Foreign keys are checked at the end of the statement, so a resource may precede its parent.
-        jdbc.sql("""
-                INSERT INTO resource (kind, key, cluster_id, region_id, parent_kind, parent_key, document, version)
-                SELECT id ->> 'kind', id ->> 'key', cluster, region, parent ->> 'kind', parent ->> 'key',
-                       document, version
-                FROM jsonb_to_recordset(CAST(:rows AS jsonb))
-                    AS given (id jsonb, cluster text, region text, parent jsonb, document jsonb, version bigint)\
-                """).param("rows", ColumnCodec.write(rows)).update();
+        ResourceTable.RESOURCE.write(jdbc, resources, cipher, false);
     }
 
     @Override

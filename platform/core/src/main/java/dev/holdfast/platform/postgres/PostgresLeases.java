@@ -9,15 +9,7 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Stores leases in PostgreSQL. Each call is one statement that uses the server's clock. */
-final class PostgresLeases implements Leases {
-
-    private final StoreTransactions transactions;
-    private final JdbcClient jdbc;
-
-    PostgresLeases(StoreTransactions transactions, JdbcClient jdbc) {
-        this.transactions = transactions;
-        this.jdbc = jdbc;
-    }
+record PostgresLeases(StoreTransactions transactions, JdbcClient jdbc) implements Leases {
 
     /**
      * A transaction that requires a lease locks its row {@code FOR KEY SHARE}. That mode does not conflict with a renewal,

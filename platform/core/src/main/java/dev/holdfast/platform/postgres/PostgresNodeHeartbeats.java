@@ -10,15 +10,7 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Stores node heartbeats in PostgreSQL. Each call is a single statement that uses the server's clock. */
-final class PostgresNodeHeartbeats implements NodeHeartbeats {
-
-    private final StoreTransactions transactions;
-    private final JdbcClient jdbc;
-
-    PostgresNodeHeartbeats(StoreTransactions transactions, JdbcClient jdbc) {
-        this.transactions = transactions;
-        this.jdbc = jdbc;
-    }
+record PostgresNodeHeartbeats(StoreTransactions transactions, JdbcClient jdbc) implements NodeHeartbeats {
 
     @Override
     public void recordHeartbeat(NodeId node) {

@@ -15,7 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /**
  * Stores observers in PostgreSQL. A heartbeat locks only its own row, in a mode that does not block foreign key checks.
  */
-final class PostgresObserverRegistry implements ObserverRegistry {
+record PostgresObserverRegistry(StoreTransactions transactions, JdbcClient jdbc, Duration observerTtl)
+        implements ObserverRegistry {
 
     /** A heartbeat with a future timestamp was recorded before the store's clock was set back. */
     private static final String SELECT = """
@@ -34,16 +35,6 @@ final class PostgresObserverRegistry implements ObserverRegistry {
                 RETURNING *
             ), observer AS (SELECT * FROM own UNION ALL SELECT * FROM observer WHERE id <> :id)
             """ + SELECT.formatted("clock_timestamp()");
-
-    private final StoreTransactions transactions;
-    private final JdbcClient jdbc;
-    private final Duration observerTtl;
-
-    PostgresObserverRegistry(StoreTransactions transactions, JdbcClient jdbc, Duration observerTtl) {
-        this.transactions = transactions;
-        this.jdbc = jdbc;
-        this.observerTtl = observerTtl;
-    }
 
     @Override
     public List<Observer> heartbeat(ObserverId id, String location, int declaredObservers) {

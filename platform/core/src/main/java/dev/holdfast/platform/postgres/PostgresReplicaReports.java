@@ -12,23 +12,14 @@ import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Stores the time of a report in a logged table, and its signals, which can be large, in an unlogged one. */
-final class PostgresReplicaReports implements ReplicaReports {
+record PostgresReplicaReports(StoreTransactions transactions, JdbcClient jdbc, String encryptionKey)
+        implements ReplicaReports {
 
     /** Symmetric, so that a report expires even if the store's clock was set back. */
     private static final String IS_CURRENT =
             "abs(extract(epoch FROM clock_timestamp() - replica.reported_at)) < " + TIME_TO_LIVE.toSeconds();
 
     private static final Logger log = LoggerFactory.getLogger(PostgresReplicaReports.class);
-
-    private final StoreTransactions transactions;
-    private final JdbcClient jdbc;
-    private final String encryptionKey;
-
-    PostgresReplicaReports(StoreTransactions transactions, JdbcClient jdbc, String encryptionKey) {
-        this.encryptionKey = encryptionKey;
-        this.transactions = transactions;
-        this.jdbc = jdbc;
-    }
 
     @Override
     public void publish(String replica, Report report) {

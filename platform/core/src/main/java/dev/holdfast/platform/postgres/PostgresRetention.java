@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Deletes expired rows in batches. Each batch is a separate transaction, so that no other transaction waits long. */
-final class PostgresRetention implements StoreRetention {
+record PostgresRetention(StoreTransactions transactions, JdbcClient jdbc) implements StoreRetention {
 
     /** Small enough to delete within milliseconds. */
     private static final int BATCH_SIZE = 1_000;
@@ -44,14 +44,6 @@ final class PostgresRetention implements StoreRetention {
                 SELECT name FROM lease
                 WHERE expires_at < clock_timestamp() - :millis * interval '1 millisecond' LIMIT :batch)
             AND expires_at < clock_timestamp() - :millis * interval '1 millisecond'""";
-
-    private final StoreTransactions transactions;
-    private final JdbcClient jdbc;
-
-    PostgresRetention(StoreTransactions transactions, JdbcClient jdbc) {
-        this.transactions = transactions;
-        this.jdbc = jdbc;
-    }
 
     @Override
     public long prune(Duration journal, Duration idempotencyKeys, Duration operations) {

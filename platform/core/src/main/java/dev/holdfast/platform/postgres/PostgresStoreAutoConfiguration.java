@@ -3,10 +3,7 @@ package dev.holdfast.platform.postgres;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.holdfast.platform.client.SharedTokenAgents;
-import dev.holdfast.platform.reconciler.Controller;
-import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerAutoConfiguration;
-import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.DecryptionException;
 import dev.holdfast.platform.store.EncryptionKeys;
@@ -18,7 +15,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLTransientException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import javax.sql.DataSource;
@@ -115,14 +111,6 @@ public class PostgresStoreAutoConfiguration {
                         "0 if the store requires no encryption key other than the first of this replica, otherwise 1")
                 .register(meters.orElseGet(SimpleMeterRegistry::new));
         return reconciler;
-    }
-
-    @Bean
-    @ConditionalOnBean(ReconcilerRuntime.class)
-    Controller<String> reencryptionController(ReconcilerRuntime runtime, ReencryptionReconciler reconciler) {
-        ControllerOptions options = new ControllerOptions(
-                ReencryptionReconciler.NAME, 1, Duration.ofSeconds(15), ReencryptionReconciler.INTERVAL);
-        return runtime.newController(options, reconciler);
     }
 
     @Bean

@@ -10,9 +10,6 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
@@ -40,6 +37,7 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.jpa.domain.Specification;
 import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
 
 /** The cluster state as seen by one transaction. */
 class PostgresView implements StateView {
@@ -190,55 +188,36 @@ class PostgresView implements StateView {
     }
 
     @Override
-    public List<ClusterSpares> spares() {
-        return map(tables.spares().findAllByOrderByCluster(), ClusterSparesRow::toSpares);
-    }
-
-    @Override
-    public Optional<ClusterSpares> spares(ClusterId cluster) {
-        return tables.spares().findById(cluster.value()).map(ClusterSparesRow::toSpares);
-    }
-
-    @Override
-    public Map<ClusterId, Revision> cachePurges() {
-        return tables.cachePurges().findAll().stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        row -> new ClusterId(row.cluster), row -> new Revision(row.revision)));
-    }
-
-    @Override
-    public Optional<Revision> cachePurge(ClusterId cluster) {
-        return tables.cachePurges().findById(cluster.value()).map(row -> new Revision(row.revision));
-    }
-
-    @Override
-    public Optional<GlobalPause> globalPause() {
-        return tables.pause().findById(FailoverPauseRow.KEY).map(FailoverPauseRow::toPause);
-    }
-
-    @Override
-    public List<RoutingControl> routingControls() {
-        return jdbc.sql("SELECT control FROM routing_control ORDER BY id")
-                .query((row, number) -> ColumnCodec.read(row.getString("control"), RoutingControl.class))
-                .list();
-    }
-
-    @Override
     public <T> Optional<T> resource(ResourceType<T> type, Object... key) {
-        return tables.resources().findById(ResourceRow.Key.of(type.id(key))).map(row -> row.toResource(type, cipher));
+        List<String> keys = List.of(type.id(key).key());
+        return decode(type, ResourceTable.of(type.kind()).find(jdbc, type.kind(), keys)).stream()
+                .findFirst();
     }
 
     @Override
     public <T> List<T> resources(ResourceType<T> type, ResourceQuery query) {
-        Sort order = Sort.by(query.descending() ? Sort.Direction.DESC : Sort.Direction.ASC, "id.name");
-        return map(
-                tables.resources().findRange(type.kind(), query.from(), query.to(), order, Limit.of(query.limit())),
-                row -> row.toResource(type, cipher));
+        return decode(type, ResourceTable.of(type.kind()).find(jdbc, type.kind(), query));
+    }
+
+    private <T> List<T> decode(ResourceType<T> type, List<ResourceTable.Document> documents) {
+        return map(documents, document -> ColumnCodec.read(cipher.decrypt(document.json()), type.javaType()));
     }
 
     @Override
     public List<StoredResource> storedResources() {
-        return map(tables.resources().findAllOrdered(), row -> row.toStoredResource(cipher));
+        return jdbc.sql("SELECT * FROM resource ORDER BY kind, key")
+                .query((row, _) -> {
+                    String parentKey = row.getString("parent_key");
+                    return new StoredResource(
+                            new ResourceType.Id(row.getString("kind"), row.getString("key")),
+                            Optional.ofNullable(row.getString("cluster_id")).map(ClusterId::new),
+                            Optional.ofNullable(row.getString("region_id")).map(RegionId::new),
+                            Optional.ofNullable(row.getString("parent_kind"))
+                                    .map(kind -> new ResourceType.Id(kind, parentKey)),
+                            ColumnCodec.read(cipher.decrypt(row.getString("document")), JsonNode.class),
+                            new Revision(row.getLong("version")));
+                })
+                .list();
     }
 
     @Override

@@ -2,13 +2,13 @@ package dev.holdfast.platform.postgres;
 
 import dev.holdfast.platform.postgres.ColumnCipher.Column;
 import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
@@ -49,16 +49,16 @@ final class ReencryptionReconciler implements Reconciler<String> {
     }
 
     @Override
+    public ControllerOptions options() {
+        return new ControllerOptions(NAME, 1, Duration.ofSeconds(15), INTERVAL);
+    }
+
+    @Override
     public Set<String> keys() {
         RevisionCounter counter = transactions.runInAutocommit(() -> RevisionCounter.read(jdbc));
         encryption.requireKeys(counter);
         pending = !counter.encryptionKeys().equals(List.of(encryption.firstKey()));
         return pending ? Set.of(NAME) : Set.of();
-    }
-
-    @Override
-    public Optional<String> leaseName(String key) {
-        return Optional.of(NAME);
     }
 
     @Override

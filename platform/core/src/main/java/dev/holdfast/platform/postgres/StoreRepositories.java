@@ -13,8 +13,4 @@ record StoreRepositories(
         OpinionRow.Queries opinions,
         JournalRow.Queries journal,
         OperationRow.Queries operations,
-        ClusterPrimaryRow.Queries primaries,
-        ClusterSparesRow.Queries spares,
-        CachePurgeRow.Queries cachePurges,
-        FailoverPauseRow.Queries pause,
-        ResourceRow.Queries resources) {}
+        ClusterPrimaryRow.Queries primaries) {}

@@ -40,27 +40,13 @@ import org.springframework.boot.ApplicationRunner;
  * <p>It runs a sample change without the lock, and rolls it back. All keys are random, so it waits for no other
  * transaction, and none waits for it.
  */
-final class StoreWarmUp implements ApplicationRunner {
+record StoreWarmUp(
+        StoreTransactions transactions, StoreRepositories tables, StoreEncryption encryption, RandomGenerator random)
+        implements ApplicationRunner {
 
     private static final Logger log = LoggerFactory.getLogger(StoreWarmUp.class);
 
     private static final String NAME = "warm-up";
-
-    private final StoreTransactions transactions;
-    private final StoreRepositories tables;
-    private final StoreEncryption encryption;
-    private final RandomGenerator random;
-
-    StoreWarmUp(
-            StoreTransactions transactions,
-            StoreRepositories tables,
-            StoreEncryption encryption,
-            RandomGenerator random) {
-        this.transactions = transactions;
-        this.tables = tables;
-        this.encryption = encryption;
-        this.random = random;
-    }
 
     /** A service must start without the store, and with one that is read-only. */
     @Override

@@ -1,5 +1,7 @@
 package dev.holdfast.platform.reconciler;
 
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
@@ -23,11 +25,12 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs a {@link Reconciler} on the keys whose leases this replica holds. Thread-safe.
@@ -38,7 +41,7 @@ import org.springframework.context.SmartLifecycle;
  *
  * @param <K> the reconciler's key
  */
-public final class Controller<K> implements SmartLifecycle {
+public final class Controller<K> {
     private static final Logger log = LoggerFactory.getLogger(Controller.class);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -115,6 +118,17 @@ public final class Controller<K> implements SmartLifecycle {
         replica.onChange(_ -> refreshKeys());
     }
 
+    /** Wakes the key of each cluster that changes, unless its new state is {@code busy}. */
+    public void wakeOnClusterChange(
+            ClusterStateReplica replica, Function<ClusterId, K> key, Predicate<ClusterSnapshot> busy) {
+        replica.onClusterChange(id -> {
+            ClusterSnapshot cluster = replica.state().clusters().get(id);
+            if (cluster == null || !busy.test(cluster)) {
+                wake(key.apply(id));
+            }
+        });
+    }
+
     /** Lists the keys again and reconciles all of them as soon as possible. */
     public void wakeAll() {
         refreshKeys();
@@ -148,7 +162,6 @@ public final class Controller<K> implements SmartLifecycle {
         List.copyOf(slots.values()).forEach(Slot::run);
     }
 
-    @Override
     public synchronized void start() {
         if (!isRunning()) {
             workers = newExecutor("worker", Math.max(1, options.workers()), options.hasWorkerPerKey());
@@ -160,7 +173,6 @@ public final class Controller<K> implements SmartLifecycle {
     }
 
     /** Waits for in-flight reconciliations, then releases all keys and leases so that another replica takes over. */
-    @Override
     public synchronized void stop() {
         List<ScheduledThreadPoolExecutor> executors = new ArrayList<>();
         Optional.ofNullable(workers).ifPresent(executors::add);
@@ -178,7 +190,6 @@ public final class Controller<K> implements SmartLifecycle {
         }
     }
 
-    @Override
     public boolean isRunning() {
         return workers != null;
     }

@@ -23,6 +23,11 @@ public record ControllerOptions(
         this(name, workers, leaseDuration, retryInterval, Duration.ofMinutes(1));
     }
 
+    /** Creates options for background work, which can wait 15 s after a replica has died and 2 s after a failure. */
+    public ControllerOptions(String name, int workers) {
+        this(name, workers, Duration.ofSeconds(15), Duration.ofSeconds(2));
+    }
+
     /** Renewing after a third of the duration lets one renewal fail without losing the lease. */
     Duration renewalInterval() {
         return leaseDuration.dividedBy(3);

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.reconciler;
 
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StoreException;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
@@ -11,11 +12,18 @@ import java.util.Set;
  *
  * <p>One reconciliation observes the state, makes a pure decision, commits it with {@link ReconcileContext#commit}, and
  * only then starts idempotent actions. Calls for one key never overlap, but different keys run concurrently, so state
- * that keys share must be thread-safe.
+ * that keys share must be thread-safe. {@link Controllers} runs every reconciler that is a bean.
  *
  * @param <K> the key, an immutable value
  */
 public interface Reconciler<K> {
+
+    /** Returns the name, concurrency and timing of the controller that runs this reconciler. */
+    ControllerOptions options();
+
+    /** Subscribes the controller to the changes that it must not wait for. Called once, before the controller starts. */
+    default void watch(Controller<K> controller, ClusterStateReplica replica) {}
+
     /**
      * Returns the keys that currently exist.
      *
@@ -25,9 +33,12 @@ public interface Reconciler<K> {
 
     /**
      * Returns the name of the lease that a replica must hold to reconcile the key, or empty if every replica reconciles
-     * it. Keys with the same lease run on the same replica. The result for a key must never change.
+     * it. Keys with the same lease run on the same replica. The result for a key must never change. By default, all keys
+     * share a lease that is named after the controller.
      */
-    Optional<String> leaseName(K key);
+    default Optional<String> leaseName(K key) {
+        return Optional.of(options().name());
+    }
 
     /**
      * Reconciles one key. An unexpected exception delays only this key, with exponential backoff.

@@ -6,14 +6,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /** Configures the reconciler runtime of a control service. */
 @AutoConfiguration
+@Import(Controllers.class)
 public class ReconcilerAutoConfiguration {
     @Bean
-    @Lazy
     ReconcilerRuntime reconcilerRuntime(
             ClusterStateStore store, Leases leases, Environment environment, MeterRegistry meters) {
         // The process ID lets an operator find the holder of a lease.

@@ -2,6 +2,7 @@ package dev.holdfast.platform.signal;
 
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ReplicaReports;
@@ -43,6 +44,16 @@ public final class ReplicaReporter implements Reconciler<String> {
     /** Returns since when the store has rejected every report, on the local clock; empty if it accepted the last. */
     public Optional<Instant> failingSince() {
         return failingSince;
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions(
+                "replica-report",
+                1,
+                ReplicaReports.TIME_TO_LIVE,
+                Duration.ofSeconds(2),
+                ReplicaReports.TIME_TO_LIVE.dividedBy(3));
     }
 
     @Override

@@ -6,8 +6,6 @@ import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.postgres.PostgresStoreAutoConfiguration;
-import dev.holdfast.platform.reconciler.Controller;
-import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.tls.InternalTls;
@@ -28,8 +26,6 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(after = PostgresStoreAutoConfiguration.class)
 @ConditionalOnBean(ReplicaReports.class)
 public class SignalAutoConfiguration {
-
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     @Bean
     ReplicaReporter replicaReporter(
@@ -67,13 +63,5 @@ public class SignalAutoConfiguration {
                         Duration.between(Instant.now(), expiresAt).toDays(),
                         "The certificate of %s is valid until %s.".formatted(service, expiresAt)))
                 .toList();
-    }
-
-    @Bean
-    Controller<String> replicaReportController(ReconcilerRuntime runtime, ReplicaReporter reporter) {
-        Duration timeToLive = ReplicaReports.TIME_TO_LIVE;
-        return runtime.newController(
-                new ControllerOptions("replica-report", 1, timeToLive, RETRY_INTERVAL, timeToLive.dividedBy(3)),
-                reporter);
     }
 }

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>While the store is unavailable, the copy is unchanged. The replica follows the change feed and reloads only what
  * changed. It reloads the full state after any loss of connection, or if it falls behind the journal's retention.
  */
-public final class ClusterStateReplica implements AutoCloseable {
+public final class ClusterStateReplica implements Supplier<ClusterState>, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterStateReplica.class);
 
@@ -128,6 +129,11 @@ public final class ClusterStateReplica implements AutoCloseable {
 
     /** Returns the latest known state, which is the initial state until the store has been read. */
     public ClusterState state() {
+        return state;
+    }
+
+    @Override
+    public ClusterState get() {
         return state;
     }
 

@@ -15,6 +15,7 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.CoreResources.CachePurge;
 import dev.holdfast.platform.store.operation.Operation;
 import java.util.Collection;
 import java.util.List;
@@ -77,15 +78,25 @@ public interface StateChange extends StateView {
     ClusterPrimary put(ClusterPrimary primary);
 
     /** Stores the value. Its cluster must exist. */
-    ClusterSpares put(ClusterSpares spares);
+    default ClusterSpares put(ClusterSpares spares) {
+        return put(CoreResources.SPARES, spares);
+    }
 
     /** Stores the revision of the last recorded event as the cluster's cache purge. The cluster must exist. */
-    void purgeCache(ClusterId cluster);
+    default void purgeCache(ClusterId cluster) {
+        put(
+                CoreResources.CACHE_PURGE,
+                new CachePurge(cluster, cachePurge(cluster).orElse(Revision.NONE)));
+    }
 
-    GlobalPause put(GlobalPause pause);
+    default GlobalPause put(GlobalPause pause) {
+        return put(CoreResources.PAUSE, pause);
+    }
 
     /** Deletes the global pause, if it exists. */
-    void deleteGlobalPause();
+    default void deleteGlobalPause() {
+        delete(CoreResources.PAUSE, CoreResources.GLOBAL);
+    }
 
     /**
      * Stores the control. Its region, and its cluster if it has one, must exist; deleting either deletes the control.
@@ -96,7 +107,9 @@ public interface StateChange extends StateView {
     }
 
     /** Stores the controls in one batch, with the semantics of {@link #put(RoutingControl)}. IDs must be distinct. */
-    List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls);
+    default List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls) {
+        return putResources(CoreResources.ROUTING_CONTROL, controls);
+    }
 
     /** Stores the resource. Its owners must exist. */
     default <T> T put(ResourceType<T> type, T resource) {

@@ -1,5 +1,7 @@
 package dev.holdfast.platform.store;
 
+import dev.holdfast.api.report.FailoverReport;
+import dev.holdfast.api.report.FailoverReportBuilder;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -19,6 +21,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.CoreResources.CachePurge;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A consistent view of the cluster state. Lists are ordered by ID unless stated otherwise, and are complete unless the
@@ -76,19 +80,32 @@ public interface StateView {
     Optional<ClusterPrimary> primary(ClusterId cluster);
 
     /** Returns the spare state of all N+1 clusters that have ever needed a spare. */
-    List<ClusterSpares> spares();
+    default List<ClusterSpares> spares() {
+        return resources(CoreResources.SPARES);
+    }
 
-    Optional<ClusterSpares> spares(ClusterId cluster);
+    default Optional<ClusterSpares> spares(ClusterId cluster) {
+        return resource(CoreResources.SPARES, cluster);
+    }
 
     /** Returns the revision of the last cache purge of each cluster that has had one. */
-    Map<ClusterId, Revision> cachePurges();
+    default Map<ClusterId, Revision> cachePurges() {
+        return resources(CoreResources.CACHE_PURGE).stream()
+                .collect(Collectors.toUnmodifiableMap(CachePurge::cluster, CachePurge::version));
+    }
 
-    Optional<Revision> cachePurge(ClusterId cluster);
+    default Optional<Revision> cachePurge(ClusterId cluster) {
+        return resource(CoreResources.CACHE_PURGE, cluster).map(CachePurge::version);
+    }
 
-    Optional<GlobalPause> globalPause();
+    default Optional<GlobalPause> globalPause() {
+        return resource(CoreResources.PAUSE, CoreResources.GLOBAL);
+    }
 
     /** Returns the routing controls that have ever been set. All other controls are on. */
-    List<RoutingControl> routingControls();
+    default List<RoutingControl> routingControls() {
+        return resources(CoreResources.ROUTING_CONTROL);
+    }
 
     /** Returns the resource with these key parts, if it exists. */
     <T> Optional<T> resource(ResourceType<T> type, Object... key);
@@ -101,7 +118,7 @@ public interface StateView {
         return resources(type, ResourceQuery.ALL);
     }
 
-    /** Returns the resources of all types, ordered by kind and key. */
+    /** Returns the resources of all types except {@link CoreResources}, ordered by kind and key. */
     List<StoredResource> storedResources();
 
     List<Observer> observers();
@@ -171,5 +188,16 @@ public interface StateView {
         return ClusterSnapshot.of(cluster, nodesOf(cluster.id()), healthOf(cluster.id()), primary(cluster.id()))
                 .with(spares(cluster.id()))
                 .withCachePurge(cachePurge(cluster.id()));
+    }
+
+    /**
+     * Returns the reports of the most recent failovers, newest first.
+     *
+     * @param cluster the cluster to read; empty for all clusters
+     * @param events the maximum number of events to scan
+     */
+    default List<FailoverReport> failoverReports(Optional<ClusterId> cluster, int events) {
+        return FailoverReportBuilder.fromEvents(journal(FailoverReportBuilder.filter(cluster), Optional.empty(), events)
+                .reversed());
     }
 }

@@ -336,7 +336,8 @@ class OperationEngineTest {
         return new ReconcilerRuntime(store, store, "scheduler", nanos::get, new SimpleMeterRegistry())
                 .newController(
                         new ControllerOptions("schedules", 1, LEASE, SECOND),
-                        new OperationScheduler(store, () -> Map.of("job", schedule)));
+                        new OperationScheduler(
+                                new ControllerOptions("schedules", 1), store, () -> Map.of("job", schedule)));
     }
 
     private Controller<OperationId> engine(String holder, String type, ClusterStateStore used) {
@@ -357,7 +358,7 @@ class OperationEngineTest {
                 new OperationEngine(
                         runtime,
                         () -> store.read(StateView::revision),
-                        new OperationEngine.Options("test", SECOND, LEASE),
+                        new OperationEngine.Options(new ControllerOptions("operations", 1), "test", SECOND, LEASE),
                         Map.of(type, _ -> handler)));
     }
 

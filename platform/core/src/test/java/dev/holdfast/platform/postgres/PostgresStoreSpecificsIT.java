@@ -41,14 +41,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.MDC;
 
 /** Tests PostgreSQL-specific behavior: migration, row locking and stored values. */
 @Timeout(120)
-@Tag("essential")
 class PostgresStoreSpecificsIT {
 
     @Test

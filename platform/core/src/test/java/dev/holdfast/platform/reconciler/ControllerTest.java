@@ -371,8 +371,12 @@ class ControllerTest {
 
         Replica(String holder, String... initialKeys) {
             keys.addAll(List.of(initialKeys));
-            controller = new ReconcilerRuntime(store, this, holder, nanos::get, meters)
-                    .newController(new ControllerOptions("test", 2, LEASE, RETRY), this);
+            controller = new ReconcilerRuntime(store, this, holder, nanos::get, meters).newController(this);
+        }
+
+        @Override
+        public ControllerOptions options() {
+            return new ControllerOptions("test", 2, LEASE, RETRY);
         }
 
         double leasesLost() {

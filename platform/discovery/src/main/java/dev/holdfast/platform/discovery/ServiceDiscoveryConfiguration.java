@@ -12,10 +12,12 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Provides the {@link ServiceDirectory}. Imported only by services that call other services. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({ServiceDiscoverySettings.class, ServiceAddresses.class, InternalTlsSettings.class})
+@Import(ServiceDirectory.class)
 public class ServiceDiscoveryConfiguration {
 
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
@@ -32,11 +34,6 @@ public class ServiceDiscoveryConfiguration {
             case STATIC -> new StaticDiscoveryClient(configured);
             case KUBERNETES -> KubernetesDiscoveryClient.start(settings.namespace(), configured);
         };
-    }
-
-    @Bean
-    ServiceDirectory serviceDirectory(DiscoveryClient discoveryClient) {
-        return new ServiceDirectory(discoveryClient);
     }
 
     /** A pod is called by its IP address, and must have the certificate of the Service that it was discovered from. */

@@ -19,18 +19,15 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Loads the tokens and certificates of a process, and keeps them current. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({AccessSettings.class, InternalTlsSettings.class, SecretFileSettings.class})
+@Import(TokenDirectory.class)
 public class CredentialsConfiguration {
 
     private static final int RELOAD_INTERVAL_SECONDS = 2;
-
-    @Bean
-    TokenDirectory tokenDirectory(AccessSettings settings) {
-        return new TokenDirectory(settings);
-    }
 
     /** The executor is not a bean, because Spring Boot would use it in place of the application's task executor. */
     @Bean

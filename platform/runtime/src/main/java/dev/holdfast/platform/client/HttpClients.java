@@ -56,6 +56,11 @@ public final class HttpClients {
         this.credentials = credentials;
     }
 
+    /** Returns a factory with the same credentials, and connections of its own. */
+    public HttpClients withConnectTimeout(Duration connectTimeout) {
+        return new HttpClients(builder, connectTimeout, credentials);
+    }
+
     /** Returns a client that sends no token. For a server outside Holdfast, use {@link Credentials#NONE}. */
     public RestClient unauthenticatedClient(Duration timeout) {
         return withTimeout(timeout).build();

@@ -4,14 +4,18 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.version.Version;
 import dev.holdfast.platform.client.ServiceAddresses;
 import dev.holdfast.platform.openapi.OpenApiConfiguration;
-import io.micrometer.tracing.Tracer;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
-import org.springframework.beans.factory.ObjectProvider;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.http.converter.autoconfigure.ServerHttpMessageConvertersCustomizer;
@@ -24,7 +28,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.MediaType;
 import org.springframework.http.converter.yaml.JacksonYamlHttpMessageConverter;
 import org.springframework.web.servlet.DispatcherServlet;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The common configuration of all Spring MVC services. */
 @AutoConfiguration(before = ServletWebSecurityAutoConfiguration.class)
@@ -34,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Import({
     SecurityConfiguration.class,
     ProblemAdvice.class,
+    ProblemWriter.class,
     RequestConfiguration.class,
     OpenApiConfiguration.class,
     OpenApiCustomizers.class
@@ -58,11 +62,6 @@ public class HoldfastWebAutoConfiguration {
         return converters -> converters.withYamlConverter(yaml);
     }
 
-    @Bean
-    ProblemWriter problemWriter(JsonMapper mapper, ObjectProvider<Tracer> tracer) {
-        return new ProblemWriter(mapper, tracer);
-    }
-
     /** Reports the version to authenticated callers only. */
     @Bean
     Filter versionHeader() {
@@ -81,5 +80,22 @@ public class HoldfastWebAutoConfiguration {
                 new FilterRegistrationBean<>(new BodyLimitFilter(problems));
         registration.setOrder(OrderedFilter.REQUEST_WRAPPER_FILTER_MAX_ORDER);
         return registration;
+    }
+
+    /** The monotonic clock, in nanoseconds. */
+    @Bean
+    LongSupplier nanoClock() {
+        return System::nanoTime;
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    InstantSource clock() {
+        return Clock.systemUTC();
+    }
+
+    @Bean
+    Supplier<UUID> ids() {
+        return UUID::randomUUID;
     }
 }

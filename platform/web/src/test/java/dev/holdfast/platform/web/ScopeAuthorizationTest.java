@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ import org.springframework.web.bind.annotation.RestController;
 @SpringBootTest(
         properties = {"spring.application.name=scope-test", "spring.config.import=classpath:holdfast-defaults.yaml"})
 @AutoConfigureMockMvc
+@Tag("integration")
 class ScopeAuthorizationTest {
 
     private static final Set<String> METHODS = Set.of("get", "put", "post", "patch", "delete");

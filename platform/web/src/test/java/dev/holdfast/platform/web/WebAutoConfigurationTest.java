@@ -16,6 +16,7 @@ import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ import org.springframework.web.bind.annotation.RestController;
 @SpringBootTest(
         properties = {"spring.application.name=shell-test", "spring.config.import=classpath:holdfast-defaults.yaml"})
 @AutoConfigureMockMvc
+@Tag("integration")
 class WebAutoConfigurationTest {
 
     @Autowired

@@ -37,13 +37,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and modifies applications within a store transaction. */
 @Component
-final class ApplicationService {
-
-    private final DocumentProcessor documents;
-
-    ApplicationService(DocumentProcessor documents) {
-        this.documents = documents;
-    }
+record ApplicationService(DocumentProcessor documents) {
 
     static Application require(StateView view, ClusterId id) {
         return view.resource(RegionResources.APPLICATION, id)

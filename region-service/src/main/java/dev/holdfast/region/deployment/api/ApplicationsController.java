@@ -46,20 +46,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/applications")
 @Tag(name = "Applications")
-class ApplicationsController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final ApplicationService service;
-    private final InstanceOutputReader output;
-
-    ApplicationsController(
-            ClusterStateStore store, WriteExecutor writes, ApplicationService service, InstanceOutputReader output) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-        this.output = output;
-    }
+record ApplicationsController(
+        ClusterStateStore store, WriteExecutor writes, ApplicationService service, InstanceOutputReader output) {
 
     @GetMapping
     @ChecksClusterAccess

@@ -48,15 +48,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and starts deployments and applies operator actions to them, within a store transaction. */
 @Component
-final class DeploymentService {
-
-    private final DocumentProcessor documents;
-    private final KubernetesDeployer kubernetes;
-
-    DeploymentService(DocumentProcessor documents, KubernetesDeployer kubernetes) {
-        this.documents = documents;
-        this.kubernetes = kubernetes;
-    }
+record DeploymentService(DocumentProcessor documents, KubernetesDeployer kubernetes) {
 
     static Deployment require(StateView view, DeploymentId id) {
         int dash = id.value().lastIndexOf('-');

@@ -40,17 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/deployments")
 @Tag(name = "Deployments")
-class DeploymentsController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final DeploymentService service;
-
-    DeploymentsController(ClusterStateStore store, WriteExecutor writes, DeploymentService service) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-    }
+record DeploymentsController(ClusterStateStore store, WriteExecutor writes, DeploymentService service) {
 
     @GetMapping
     @ChecksClusterAccess

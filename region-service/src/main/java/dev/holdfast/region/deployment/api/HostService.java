@@ -32,13 +32,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and modifies hosts within a store transaction. */
 @Component
-final class HostService {
-
-    private final DocumentProcessor documents;
-
-    HostService(DocumentProcessor documents) {
-        this.documents = documents;
-    }
+record HostService(DocumentProcessor documents) {
 
     static List<HostView> toViews(StateView view, List<Host> hosts) {
         List<Instance> instances = view.resources(RegionResources.INSTANCE);

@@ -33,17 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/hosts")
 @Tag(name = "Hosts")
-class HostsController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final HostService service;
-
-    HostsController(ClusterStateStore store, WriteExecutor writes, HostService service) {
-        this.store = store;
-        this.writes = writes;
-        this.service = service;
-    }
+record HostsController(ClusterStateStore store, WriteExecutor writes, HostService service) {
 
     @GetMapping
     @Operation(operationId = "listHosts", summary = "List hosts", description = "Sorted by ID.")

@@ -18,15 +18,7 @@ import org.springframework.web.client.RestClientException;
 
 /** Fetches the output of instances from their host agents. */
 @Component
-final class InstanceOutputReader {
-
-    private final ClusterStateStore store;
-    private final HostAgentClients clients;
-
-    InstanceOutputReader(ClusterStateStore store, HostAgentClients clients) {
-        this.store = store;
-        this.clients = clients;
-    }
+record InstanceOutputReader(ClusterStateStore store, HostAgentClients clients) {
 
     /** Returns the last lines of output, oldest first. */
     List<String> tail(ClusterId application, NodeId instance, int lines) {

@@ -13,7 +13,8 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.secret.Secret;
-import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.Controllers;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.model.deployment.Application;
 import dev.holdfast.region.model.deployment.ApplicationSpec;
@@ -32,14 +33,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
@@ -69,12 +71,15 @@ class WorkloadApiTest extends ApiTest {
             false,
             Revision.NONE);
 
-    /** The real controller wakes on every write, whatever its interval, and would change the instances under test. */
-    @MockitoBean(name = "workloadController", enforceOverride = true)
-    Controller<?> controller;
+    @AfterEach
+    void startWorkloadController(@Autowired Controllers controllers) {
+        TestControllers.named(controllers, "deployments").start();
+    }
 
     @BeforeEach
-    void declareCluster() {
+    void declareCluster(@Autowired Controllers controllers) {
+        // The real controller wakes on every write, whatever its interval, and would change the instances under test.
+        TestControllers.named(controllers, "deployments").stop();
         store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "test reset"));
             change.resources(RegionResources.POD_SET)

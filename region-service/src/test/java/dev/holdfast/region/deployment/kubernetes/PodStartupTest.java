@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.region.WithInMemoryStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
@@ -17,6 +18,7 @@ import org.springframework.test.annotation.DirtiesContext;
             "KUBERNETES_SERVICE_HOST=127.0.0.1",
             "spring.cloud.kubernetes.client.master-url=https://127.0.0.1:1"
         })
+@Tag("integration")
 class PodStartupTest {
 
     @Test

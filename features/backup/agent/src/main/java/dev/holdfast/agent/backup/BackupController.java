@@ -3,6 +3,7 @@ package dev.holdfast.agent.backup;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.backup.ArchiveStatus;
@@ -86,7 +87,7 @@ class BackupController {
             return new ArchiveStatus(
                     false,
                     0,
-                    Optional.of(JobRunner.describe(e)),
+                    Optional.of(Job.describe(e)),
                     Optional.empty(),
                     commits.localDatabase(),
                     Optional.empty());
@@ -99,7 +100,7 @@ class BackupController {
         try {
             return archive.remove();
         } catch (IOException | PostgresException e) {
-            return new ArchiveStatus(false, 0, Optional.of(JobRunner.describe(e)));
+            return new ArchiveStatus(false, 0, Optional.of(Job.describe(e)));
         }
     }
 
@@ -115,7 +116,7 @@ class BackupController {
             }
             return listing;
         } catch (IOException | PostgresException e) {
-            throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, JobRunner.describe(e));
+            throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, Job.describe(e));
         }
     }
 
@@ -139,7 +140,7 @@ class BackupController {
             Repository repository = repositories.open(location);
             return commits.addCommits(location, repository, repository.list());
         } catch (IOException | PostgresException e) {
-            throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, JobRunner.describe(e));
+            throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, Job.describe(e));
         }
     }
 

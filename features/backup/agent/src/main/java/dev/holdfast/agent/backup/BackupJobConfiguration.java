@@ -2,12 +2,9 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.clock.StoreClock;
-import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -33,48 +30,7 @@ class BackupJobConfiguration {
     }
 
     @Bean
-    WalArchive walArchive(PostgresEngine engine, Repositories repositories, StoreClock clock) {
-        return new WalArchive(engine.localServer(), repositories, clock::now);
-    }
-
-    @Bean
-    TablespaceMonitor tablespaceMonitor(PostgresEngine engine, Repositories repositories, StoreClock clock) {
-        return new TablespaceMonitor(engine.localServer(), repositories, clock::now);
-    }
-
-    @Bean
-    CommitSampler commitSampler(PostgresEngine engine) throws IOException {
-        ArchivedWal.deleteLeftovers(engine.localServer().settings().backupDirectory());
-        return new CommitSampler(engine.localServer(), engine.binaries());
-    }
-
-    @Bean
-    RestorePreview restorePreview(PostgresEngine engine, BackupToolSettings settings) {
-        return new RestorePreview(engine, settings.previewPort());
-    }
-
-    @Bean
-    BackupJobs backupJobs(
-            CommandExecutor executor,
-            PostgresEngine engine,
-            Repositories repositories,
-            WalArchive archive,
-            RestorePreview preview,
-            CommitSampler commits,
-            TablespaceMonitor tablespaces,
-            List<CopyCleanup> cleanups,
-            StoreClock clock) {
-        return new BackupJobs(
-                new BackupTasks(
-                        executor.record().cluster(),
-                        engine,
-                        repositories,
-                        archive,
-                        preview,
-                        commits,
-                        tablespaces,
-                        cleanups,
-                        clock),
-                RESPONSE_WAIT);
+    BackupJobs backupJobs(BackupTasks tasks) {
+        return new BackupJobs(tasks, RESPONSE_WAIT);
     }
 }

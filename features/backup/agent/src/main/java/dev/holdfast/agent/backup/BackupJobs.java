@@ -1,11 +1,13 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.ProgressListener;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,7 @@ final class BackupJobs implements AutoCloseable {
 
     private final JobRunner runner;
     private final Duration responseWait;
-    private final SequencedMap<UUID, Job> jobs = new LinkedHashMap<>();
+    private final SequencedMap<UUID, Entry> jobs = new LinkedHashMap<>();
     private final Thread cleanUp;
 
     /** {@code responseWait} is how long a request blocks before it reports that its job is still running. */
@@ -43,143 +45,131 @@ final class BackupJobs implements AutoCloseable {
     }
 
     JobStatus run(UUID id, JobRequest request) throws InterruptedException {
-        Job job;
+        Entry entry;
         synchronized (this) {
-            job = jobs.get(id);
-            if (job == null) {
+            entry = jobs.get(id);
+            if (entry == null) {
                 Class<?> kind = request.action().getClass();
-                List<Job> replaced = jobs.values().stream()
+                List<Entry> replaced = jobs.values().stream()
                         .filter(other -> other.kind == kind && other.isRunning())
                         .toList();
-                replaced.forEach(other -> other.cancel("Replaced by job " + id + "."));
+                replaced.forEach(other -> other.job.cancel("Replaced by job " + id + "."));
                 log.info("Starting job {}: {}", id, kind.getSimpleName());
-                job = start(id, kind, replaced, progress -> runner.run(id, request, progress));
-                job.cancelAfter(request.timeout());
+                entry = start(id, kind, replaced, progress -> runner.run(id, request, progress));
+                entry.cancelAfter(request.timeout());
             }
         }
-        return job.await();
+        return entry.await();
     }
 
     JobStatus cancel(UUID id) throws InterruptedException {
-        Job job;
+        Entry entry;
         synchronized (this) {
-            job = jobs.get(id);
-            if (job == null || job.kind != Void.class) {
-                List<Job> running = job == null ? List.of() : List.of(job);
-                running.forEach(other -> other.cancel("Canceled."));
-                job = start(id, Void.class, running, _ -> {
+            entry = jobs.get(id);
+            if (entry == null || entry.kind != Void.class) {
+                List<Entry> running = entry == null ? List.of() : List.of(entry);
+                running.forEach(other -> other.job.cancel("Canceled."));
+                entry = start(id, Void.class, running, _ -> {
                     runner.discard(id);
                     return JobStatus.of(id, JobStatus.State.CANCELED, "Canceled.");
                 });
             }
         }
-        return job.await();
+        return entry.await();
     }
 
     synchronized List<JobStatus> running() {
         return jobs.values().stream()
-                .filter(Job::isRunning)
-                .map(job -> job.status)
+                .filter(Entry::isRunning)
+                .map(entry -> entry.status())
                 .toList();
     }
 
     /** Cancels all jobs, so that no process outlives the agent. */
     @Override
     public void close() {
-        List<Job> all;
+        List<Entry> all;
         synchronized (this) {
             all = List.copyOf(jobs.values());
         }
-        all.forEach(job -> job.cancel("The agent is stopping."));
+        all.forEach(entry -> entry.job.cancel("The agent is stopping."));
         try {
-            for (Job job : all) {
-                job.thread.join(SHUTDOWN_TIMEOUT);
+            for (Entry entry : all) {
+                entry.job.await(SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private Job start(UUID id, Class<?> kind, List<Job> predecessors, Work work) {
-        Job job = new Job(id, kind, predecessors, work);
-        jobs.putLast(id, job);
+    private Entry start(UUID id, Class<?> kind, List<Entry> predecessors, Work work) {
+        Entry entry = new Entry(id, kind, predecessors, work);
+        jobs.putLast(id, entry);
         List<UUID> finished = jobs.values().stream()
                 .filter(other -> !other.isRunning())
-                .map(other -> other.status.id())
+                .map(other -> other.id)
                 .toList();
         finished.subList(0, Math.max(0, finished.size() - MAX_FINISHED)).forEach(jobs::remove);
-        job.thread.start();
-        return job;
+        entry.job.start();
+        return entry;
     }
 
     private interface Work {
         JobStatus run(ProgressListener progress) throws IOException, PostgresException, InterruptedException;
     }
 
-    private final class Job {
+    private final class Entry {
 
+        private final UUID id;
         private final Class<?> kind;
-        private final Thread thread;
-        private volatile JobStatus status;
-        private volatile Optional<String> cancelReason = Optional.empty();
+        private final Job<JobStatus> job;
+        private volatile JobStatus progress;
 
-        Job(UUID id, Class<?> kind, List<Job> predecessors, Work work) {
+        Entry(UUID id, Class<?> kind, List<Entry> predecessors, Work work) {
+            this.id = id;
             this.kind = kind;
-            this.status = JobStatus.of(id, JobStatus.State.RUNNING, "Starting");
+            this.progress = JobStatus.of(id, JobStatus.State.RUNNING, "Starting");
             // Interrupting a virtual thread also ends its blocking socket reads, such as a long query.
-            this.thread = Thread.ofVirtual().name("job-" + id).unstarted(() -> execute(id, predecessors, work));
+            this.job = new Job<>(
+                    Thread.ofVirtual().name("job-" + id),
+                    () -> execute(predecessors, work),
+                    error -> JobStatus.of(id, JobStatus.State.FAILED, error),
+                    this::finish);
         }
 
-        private void execute(UUID id, List<Job> predecessors, Work work) {
-            JobStatus result;
-            try {
-                cleanUp.join();
-                for (Job predecessor : predecessors) {
-                    predecessor.thread.join();
-                }
-                result = work.run((phase, percent) -> report(id, phase, percent));
-            } catch (IOException | PostgresException | InterruptedException e) {
-                log.debug("Job {} failed", id, e);
-                result = JobStatus.of(id, JobStatus.State.FAILED, JobRunner.describe(e));
-            } catch (RuntimeException e) {
-                log.error("Unexpected error in job {}", id, e);
-                result = JobStatus.of(id, JobStatus.State.FAILED, "Unexpected error: " + e);
+        private JobStatus execute(List<Entry> predecessors, Work work)
+                throws IOException, PostgresException, InterruptedException {
+            cleanUp.join();
+            for (Entry predecessor : predecessors) {
+                predecessor.job.await(ChronoUnit.FOREVER.getDuration());
             }
-            finish(
-                    result.state() != JobStatus.State.SUCCEEDED && cancelReason.isPresent()
-                            ? JobStatus.of(id, JobStatus.State.CANCELED, cancelReason.get())
-                            : result);
+            return work.run((phase, percent) ->
+                    progress = new JobStatus(id, JobStatus.State.RUNNING, phase, percent, Optional.empty()));
         }
 
-        /** The output of a terminated program can arrive after the job has finished. */
-        private synchronized void report(UUID id, String phase, Optional<Integer> percent) {
-            if (isRunning()) {
-                status = new JobStatus(id, JobStatus.State.RUNNING, phase, percent, Optional.empty());
-            }
+        private JobStatus finish(JobStatus result) {
+            JobStatus reported = result.state() == JobStatus.State.SUCCEEDED
+                    ? result
+                    : job.cancelReason()
+                            .map(reason -> JobStatus.of(id, JobStatus.State.CANCELED, reason))
+                            .orElse(result);
+            log.info("Job {} is {}: {}", id, reported.state(), reported.detail());
+            return reported;
         }
 
-        private synchronized void finish(JobStatus result) {
-            status = result;
-            log.info("Job {} is {}: {}", result.id(), result.state(), result.detail());
+        JobStatus status() {
+            return job.result().orElse(progress);
         }
 
         boolean isRunning() {
-            return status.state() == JobStatus.State.RUNNING;
-        }
-
-        /** Interrupts only once, so that the job can clean up. */
-        synchronized void cancel(String reason) {
-            if (cancelReason.isEmpty()) {
-                cancelReason = Optional.of(reason);
-                thread.interrupt();
-            }
+            return job.result().isEmpty();
         }
 
         void cancelAfter(Duration timeout) {
             Thread.ofVirtual().name("job-timeout").start(() -> {
                 try {
-                    if (!thread.join(timeout)) {
-                        cancel("Timed out after " + timeout.toSeconds() + " s.");
+                    if (job.await(timeout).isEmpty()) {
+                        job.cancel("Timed out after " + timeout.toSeconds() + " s.");
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -188,8 +178,7 @@ final class BackupJobs implements AutoCloseable {
         }
 
         JobStatus await() throws InterruptedException {
-            thread.join(responseWait);
-            return status;
+            return job.await(responseWait).orElse(progress);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.agent.backup;
 import dev.holdfast.agent.backup.storage.DamagedBackupException;
 import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.ServerObservation;
@@ -20,17 +21,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Deletes completed backups and archived WAL. Only the primary does, because it knows the cluster's history. */
-final class BackupRemoval {
-
-    private final LocalServer local;
-    private final Repository repository;
-    private final SegmentChecker segments;
-
-    BackupRemoval(LocalServer local, Repository repository, SegmentChecker segments) {
-        this.segments = segments;
-        this.local = local;
-        this.repository = repository;
-    }
+record BackupRemoval(LocalServer local, Repository repository, SegmentChecker segments) {
 
     /** Applies retention as of {@code now}, and describes the result. */
     String applyRetention(BackupSettings settings, Instant now, ProgressListener progress)
@@ -101,7 +92,7 @@ final class BackupRemoval {
             repository.verifyFiles(backup);
             return Optional.empty();
         } catch (DamagedBackupException e) {
-            return Optional.of(JobRunner.describe(e) + ". " + VerificationMarks.recordDamage(repository, e));
+            return Optional.of(Job.describe(e) + ". " + VerificationMarks.recordDamage(repository, e));
         }
     }
 

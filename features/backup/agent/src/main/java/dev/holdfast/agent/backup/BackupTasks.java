@@ -5,12 +5,13 @@ import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.clock.StoreClock;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
 import dev.holdfast.agent.postgres.engine.ConsistencyCheckExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
-import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
@@ -50,8 +51,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Performs the actions of jobs. Each can be repeated after a crash, and an interrupt cancels it. */
+@Component
 final class BackupTasks implements JobRunner {
 
     private static final Logger log = LoggerFactory.getLogger(BackupTasks.class);
@@ -76,7 +79,7 @@ final class BackupTasks implements JobRunner {
     private final StoreClock clock;
 
     BackupTasks(
-            ClusterId cluster,
+            CommandExecutor commands,
             PostgresEngine engine,
             Repositories repositories,
             WalArchive archive,
@@ -85,7 +88,7 @@ final class BackupTasks implements JobRunner {
             TablespaceMonitor tablespaces,
             List<CopyCleanup> cleanups,
             StoreClock clock) {
-        this.cluster = cluster;
+        this.cluster = commands.record().cluster();
         this.local = engine.localServer();
         this.binaries = engine.binaries();
         this.staged = engine.stagedRestore();
@@ -320,8 +323,7 @@ final class BackupTasks implements JobRunner {
                             isCopy ? ", with any subscriptions disabled" : "",
                             chosen.remarks());
         } catch (DamagedBackupException e) {
-            throw new PostgresException(
-                    JobRunner.describe(e) + ". " + VerificationMarks.recordDamage(repository, e), e);
+            throw new PostgresException(Job.describe(e) + ". " + VerificationMarks.recordDamage(repository, e), e);
         } finally {
             if (!staged.isStaged(id)) {
                 discardUninterruptibly(server);
@@ -396,11 +398,11 @@ final class BackupTasks implements JobRunner {
             }
         } catch (AmbiguousTimeException e) {
             // This says nothing about the backup, so it is marked neither as failed nor as verified.
-            problems.add(JobRunner.describe(e));
+            problems.add(Job.describe(e));
             plan = Optional.empty();
         } catch (IOException | SQLException | PostgresException e) {
             log.debug("Verification {} failed", id, e);
-            String message = JobRunner.describe(e);
+            String message = Job.describe(e);
             problems.removeIf(message::startsWith);
             problems.add(message);
             finding = Optional.of(new VerificationMarks.Finding(

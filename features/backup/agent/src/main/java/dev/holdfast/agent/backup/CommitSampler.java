@@ -4,6 +4,7 @@ import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.ControlFile;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -25,11 +26,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Reads the last commit at each end of the archived WAL, because the time of a file says nothing about its content.
  * Results are cached until a range changes. Thread-safe.
  */
+@Component
 final class CommitSampler {
 
     private static final Logger log = LoggerFactory.getLogger(CommitSampler.class);
@@ -48,7 +51,8 @@ final class CommitSampler {
     private final SegmentChecker segments;
     private final Map<Key, Optional<ArchivedCommit>> cache = new ConcurrentHashMap<>();
 
-    CommitSampler(LocalServer local, PostgresBinaries binaries) {
+    CommitSampler(LocalServer local, PostgresBinaries binaries) throws IOException {
+        ArchivedWal.deleteLeftovers(local.settings().backupDirectory());
         this.local = local;
         this.binaries = binaries;
         this.segments = new SegmentChecker(local, this::open);
@@ -125,13 +129,13 @@ final class CommitSampler {
                             .last()
                             .map(commit -> new ArchivedCommit(range.timeline(), commit.start(), commit.time()));
                 } catch (PostgresException e) {
-                    errors.add(JobRunner.describe(e));
+                    errors.add(Job.describe(e));
                     unread.add(names.apply(range.lastSegment() - back));
                 }
             }
         } catch (IOException | PostgresException e) {
             errors.add(
-                    "Cannot read the archived WAL on node " + local.settings().node() + ": " + JobRunner.describe(e));
+                    "Cannot read the archived WAL on node " + local.settings().node() + ": " + Job.describe(e));
         }
         return found;
     }

@@ -1,7 +1,6 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.process.IsolatedServer;
 import java.io.IOException;
 
 /** Removes what another feature has left in a database from a restored copy of it. Every restore calls all such beans. */

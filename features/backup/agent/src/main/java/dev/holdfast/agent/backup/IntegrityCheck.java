@@ -92,16 +92,11 @@ final class IntegrityCheck {
     }
 
     private void check(String database, Connection connection, ProgressListener progress) throws SQLException {
-        List<Relation> found = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
-            // The database's owner may have set a search path that leads a superuser to the owner's functions.
-            statement.execute("SET search_path = pg_catalog; CREATE EXTENSION IF NOT EXISTS amcheck SCHEMA pg_catalog");
-            try (ResultSet rows = statement.executeQuery(RELATIONS)) {
-                while (rows.next()) {
-                    found.add(new Relation(rows.getLong(1), rows.getString(2), rows.getBoolean(3)));
-                }
-            }
+            statement.execute("CREATE EXTENSION IF NOT EXISTS amcheck SCHEMA pg_catalog");
         }
+        List<Relation> found = PostgresClient.query(
+                connection, RELATIONS, (row, _) -> new Relation(row.getLong(1), row.getString(2), row.getBoolean(3)));
         String schema = PostgresClient.queryValue(
                         connection, "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'amcheck'")
                 .orElseThrow();

@@ -19,9 +19,4 @@ interface JobRunner {
 
     /** Removes the servers and files of jobs that were running when the previous agent process ended. */
     void cleanUp() throws PostgresException, InterruptedException;
-
-    /** Returns the message for an operator. That of a file system error is only a path, so it gets its type. */
-    static String describe(Exception failure) {
-        return failure instanceof PostgresException ? String.valueOf(failure.getMessage()) : failure.toString();
-    }
 }

@@ -6,7 +6,6 @@ import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
-import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,17 +18,9 @@ import java.util.Map;
  * Checks before a cutover that this node's server has room for the prepared transactions of a restored copy. PostgreSQL
  * does not start otherwise. The limit is not raised here, because the next parameter rollout would lower it again.
  */
-final class PreparedTransactionLimit {
+record PreparedTransactionLimit(LocalServer local, PostgresBinaries binaries) {
 
     private static final String SETTING = "max_prepared_transactions";
-
-    private final LocalServer local;
-    private final PostgresBinaries binaries;
-
-    PreparedTransactionLimit(LocalServer local, PostgresBinaries binaries) {
-        this.local = local;
-        this.binaries = binaries;
-    }
 
     /**
      * Checks a copy that was shut down cleanly.

@@ -12,7 +12,6 @@ import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
-import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.SegmentScan;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;

@@ -3,13 +3,13 @@ package dev.holdfast.agent.backup;
 import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.ControlFile;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
-import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import java.io.IOException;
@@ -29,11 +29,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Serves a staged restore as a hot standby without any source of WAL, so that no session can change it. Files next to
  * the copy record whether the preview is open or closed, and every method can be repeated after a crash. Thread-safe.
  */
+@Component
 final class RestorePreview {
 
     private static final Logger log = LoggerFactory.getLogger(RestorePreview.class);
@@ -70,13 +72,13 @@ final class RestorePreview {
     private volatile Optional<Listener> listener = Optional.empty();
 
     /** {@code preferredPort} is 0 for any free port. */
-    RestorePreview(PostgresEngine engine, int preferredPort) {
+    RestorePreview(PostgresEngine engine, BackupToolSettings settings) {
         this.local = engine.localServer();
         this.binaries = engine.binaries();
         this.staged = engine.stagedRestore();
         this.server = new IsolatedServer(staged.directory(), local.settings(), binaries, local.poller());
         this.copy = new DataDirectory(server.data(), server.data());
-        this.preferredPort = preferredPort;
+        this.preferredPort = settings.previewPort();
     }
 
     /** Returns the port on which the data that the job has staged is served; empty unless the server is ready. */
@@ -194,7 +196,7 @@ final class RestorePreview {
                 if (attempt == START_ATTEMPTS || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                log.warn("Cannot start the read-only server (attempt {}): {}", attempt, JobRunner.describe(e));
+                log.warn("Cannot start the read-only server (attempt {}): {}", attempt, Job.describe(e));
                 local.poller().sleep(RESTART_DELAY);
             }
         }

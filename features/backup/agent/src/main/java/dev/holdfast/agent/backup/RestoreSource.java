@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.BackupLocation;
 import dev.holdfast.model.backup.RepositoryName;
@@ -48,7 +49,7 @@ record RestoreSource(
             try {
                 catalogs.put(location.name(), lister.list(location));
             } catch (IOException | PostgresException e) {
-                errors.addFirst(JobRunner.describe(e));
+                errors.addFirst(Job.describe(e));
             }
         }
         int highestTimeline = catalogs.values().stream()

@@ -2,6 +2,7 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.WalFiles;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
@@ -152,7 +153,7 @@ final class SegmentChecker {
             switches.put(key, archived.get());
             return Optional.empty();
         } catch (IOException | PostgresException e) {
-            return Optional.of("cannot be read (" + JobRunner.describe(e) + ")");
+            return Optional.of("cannot be read (" + Job.describe(e) + ")");
         }
     }
 

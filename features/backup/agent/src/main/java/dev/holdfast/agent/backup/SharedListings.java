@@ -1,6 +1,7 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.backup.RepositoryListing.State;
@@ -156,7 +157,7 @@ final class SharedListings implements AutoCloseable {
             return done.get();
         } catch (ExecutionException e) {
             throw new PostgresException(
-                    e.getCause() instanceof Exception cause ? JobRunner.describe(cause) : e.toString(), e);
+                    e.getCause() instanceof Exception cause ? Job.describe(cause) : e.toString(), e);
         }
     }
 

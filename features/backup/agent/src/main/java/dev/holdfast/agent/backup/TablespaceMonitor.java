@@ -2,6 +2,7 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.WalFiles;
+import dev.holdfast.agent.clock.StoreClock;
 import dev.holdfast.agent.disk.JsonFile;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -13,17 +14,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Marks in the repository where the WAL creates or drops a tablespace. Either changes the modification time of
  * {@code pg_tblspc}, so even a tablespace that existed only between two checks is noticed. Standbys check too, because
  * the primary can be lost before its next check. Thread-safe.
  */
+@Component
 final class TablespaceMonitor {
 
     private static final Logger log = LoggerFactory.getLogger(TablespaceMonitor.class);
@@ -40,9 +42,9 @@ final class TablespaceMonitor {
 
     private final LocalServer local;
     private final Repositories repositories;
-    private final InstantSource clock;
+    private final StoreClock clock;
 
-    TablespaceMonitor(LocalServer local, Repositories repositories, InstantSource clock) {
+    TablespaceMonitor(LocalServer local, Repositories repositories, StoreClock clock) {
         this.local = local;
         this.repositories = repositories;
         this.clock = clock;
@@ -55,7 +57,7 @@ final class TablespaceMonitor {
      */
     synchronized void check(BackupLocation location) throws IOException, PostgresException, InterruptedException {
         // PostgreSQL changes the directory before it writes the WAL record, so the position is read first.
-        Instant now = clock.instant();
+        Instant now = clock.now();
         Lsn position = positionOf(local.observe());
         BasicFileAttributes attributes =
                 Files.readAttributes(local.settings().data().resolve("pg_tblspc"), BasicFileAttributes.class);

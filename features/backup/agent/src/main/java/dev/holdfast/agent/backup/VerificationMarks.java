@@ -2,6 +2,7 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.DamagedBackupException;
 import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.postgres.Lsn;
@@ -81,17 +82,16 @@ final class VerificationMarks {
     }
 
     private static List<String> cannotRecord(Exception cause) {
-        return List.of("Cannot record the result in the repository: " + JobRunner.describe(cause));
+        return List.of("Cannot record the result in the repository: " + Job.describe(cause));
     }
 
     /** Marks the backups that hold the damaged files as corrupt, and returns a sentence that says whether it could. */
     static String recordDamage(Repository repository, DamagedBackupException damage) throws InterruptedException {
         try {
-            markDamaged(
-                    repository, damage.labels(), VisibleText.sanitize(JobRunner.describe(damage), MAX_DETAIL_LENGTH));
+            markDamaged(repository, damage.labels(), VisibleText.sanitize(Job.describe(damage), MAX_DETAIL_LENGTH));
             return "It is now marked as corrupt, and the next attempt will not use it.";
         } catch (IOException | PostgresException e) {
-            return "It cannot be marked as corrupt: " + JobRunner.describe(e);
+            return "It cannot be marked as corrupt: " + Job.describe(e);
         }
     }
 

@@ -2,6 +2,8 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.clock.StoreClock;
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.ServerObservation;
@@ -20,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +30,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Maintains the scripts that {@code archive_command} and {@code restore_command} run. They work without the agent, so
  * archiving continues while it or the control plane is down. Thread-safe.
  */
+@Component
 final class WalArchive {
 
     private static final Logger log = LoggerFactory.getLogger(WalArchive.class);
@@ -55,9 +58,9 @@ final class WalArchive {
     private final Repositories repositories;
     private final ArchiveScripts scripts;
     private final Map<RepositoryName, Object> initializationLocks = new ConcurrentHashMap<>();
-    private final InstantSource clock;
+    private final StoreClock clock;
 
-    WalArchive(LocalServer local, Repositories repositories, InstantSource clock) {
+    WalArchive(LocalServer local, Repositories repositories, StoreClock clock) {
         this.clock = clock;
         this.local = local;
         this.repositories = repositories;
@@ -164,7 +167,7 @@ final class WalArchive {
     /** Returns up to which time the WAL before the LSN has every commit, or empty if this node cannot tell. */
     Optional<Instant> completeUntil(Lsn end) throws PostgresException {
         // The time is read first, so that every commit before it is in the WAL that is scanned.
-        Instant now = clock.instant();
+        Instant now = clock.now();
         ServerObservation server = local.observe();
         if (server.inRecovery()
                 || server.flushed().filter(flushed -> !flushed.isBefore(end)).isEmpty()) {
@@ -264,7 +267,7 @@ final class WalArchive {
                 configure(candidate);
                 usable.add(candidate);
             } catch (IOException | PostgresException e) {
-                errors.add(JobRunner.describe(e));
+                errors.add(Job.describe(e));
             }
         }
         if (usable.isEmpty()) {

@@ -37,7 +37,6 @@ class RestoreOnPostgresIT {
     Path directory;
 
     @Test
-    @Tag("essential")
     void restoresBaseBackupToTimeAcrossFailover() throws Exception {
         restoreAcrossFailover(TestPostgresBinaries.binDir(), "", inDirectory());
     }

@@ -12,8 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Publishes the state of the backups of the clusters that this replica owns. Thread-safe. */
+@Component
 final class BackupMetrics {
 
     private final MeterRegistry registry;

@@ -31,9 +31,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /** Collects the state of a cluster's backups from its agents. Methods block, so call them outside of transactions. */
+@Component
 public final class BackupQueries {
 
     private static final ProblemType LISTING_IN_PROGRESS =

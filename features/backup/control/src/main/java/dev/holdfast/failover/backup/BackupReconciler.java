@@ -13,8 +13,11 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.declaration.AppliedBackups;
 import dev.holdfast.platform.operation.Operations;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -33,12 +36,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /**
  * Keeps each cluster's agents configured with its repository, takes the first backup, and publishes the state of the
  * backups in metrics and the journal.
  */
+@Component
 final class BackupReconciler implements Reconciler<ClusterId> {
 
     static final String ACTOR = "failover-service";
@@ -83,6 +88,17 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         this.ids = ids;
     }
 
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("backups", ControllerOptions.WORKER_PER_KEY);
+    }
+
+    /** Listing a repository starts processes on the agents, which must not compete with a failover. */
+    @Override
+    public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
+        controller.wakeOnClusterChange(replica, id -> id, BackupOperations::isReplacingPrimary);
+    }
+
     /** A cluster remains a key after its backups were removed, until its agents have forgotten the repository. */
     @Override
     public Set<ClusterId> keys() {
@@ -100,11 +116,6 @@ final class BackupReconciler implements Reconciler<ClusterId> {
             }
         }
         return Set.copyOf(keys);
-    }
-
-    @Override
-    public Optional<String> leaseName(ClusterId cluster) {
-        return Optional.of("backups");
     }
 
     @Override

@@ -20,8 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Derives the signals of the backup alerts for the clusters that this replica owns. Thread-safe. */
+@Component
 final class BackupSignals implements SignalSource {
 
     private final Map<ClusterId, List<Signal>> clusters = new ConcurrentHashMap<>();

@@ -5,6 +5,7 @@ import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -19,12 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /**
  * Deletes the copies of restores that ended while their agent was unreachable. The agent deletes a copy only if it was
  * staged by that restore, so every replica may ask at any time.
  */
+@Component
 final class LeftoverCopyReconciler implements Reconciler<String> {
 
     private static final Logger log = LoggerFactory.getLogger(LeftoverCopyReconciler.class);
@@ -38,6 +41,11 @@ final class LeftoverCopyReconciler implements Reconciler<String> {
     LeftoverCopyReconciler(ClusterStateStore store, JobClient jobs) {
         this.store = store;
         this.jobs = jobs;
+    }
+
+    @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("restore-copies", 1, Duration.ofSeconds(15), Duration.ofSeconds(5));
     }
 
     @Override

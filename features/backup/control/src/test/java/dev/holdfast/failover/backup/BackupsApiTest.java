@@ -59,7 +59,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
 
     private void reconcileBackupsUntil(BooleanSupplier condition) {
         runUntil(() -> {
-            backupReconciler.runOnce();
+            backupReconciler().runOnce();
             return condition.getAsBoolean();
         });
     }
@@ -191,7 +191,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
         startWithBackups(BACKUPS);
         OperationId id = startHeldBackup();
 
-        operations.stop();
+        operations().stop();
         repository().held.clear();
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
@@ -345,7 +345,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
         reconcileBackupsUntil(() -> !operationsOfType(BackupOperations.BACKUP).isEmpty());
         finish(operationsOfType(BackupOperations.BACKUP).getFirst().id());
         skipTime(Duration.ofMinutes(10));
-        backupReconciler.runOnce();
+        backupReconciler().runOnce();
 
         assertThat(agents())
                 .allMatch(agent -> FakeBackupAgent.of(agent)
@@ -376,9 +376,9 @@ class BackupsApiTest extends RecoveryApiTestBase {
         reconcileBackupsUntil(() -> running.get().orElseThrow());
 
         repository().error = Optional.of("Connection refused");
-        backupReconciler.runOnce();
+        backupReconciler().runOnce();
         skipTime(Duration.ofMinutes(2));
-        backupReconciler.runOnce();
+        backupReconciler().runOnce();
         assertThat(running.get()).contains(false);
     }
 
@@ -389,7 +389,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
         reconcileBackupsUntil(() -> !events("BACKUPS_ENABLED").isEmpty());
 
         repository().error = Optional.of("Connection refused");
-        backupReconciler.runOnce();
+        backupReconciler().runOnce();
         assertThat(events("BACKUPS_DEGRADED")).isEmpty();
         assertThat(gauge("pending.segments")).isEqualTo(7);
         assertThat(gauge("problems")).isPositive();
@@ -398,10 +398,10 @@ class BackupsApiTest extends RecoveryApiTestBase {
                 .andExpect(jsonPath("$.problems[0]", containsString("cannot archive WAL: Connection refused")));
 
         skipTime(Duration.ofMinutes(2));
-        backupReconciler.runOnce();
-        backupReconciler.runOnce();
+        backupReconciler().runOnce();
+        backupReconciler().runOnce();
         repository().error = Optional.empty();
-        backupReconciler.runOnce();
+        backupReconciler().runOnce();
 
         assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED", "BACKUPS_DEGRADED", "BACKUPS_RECOVERED");
         assertThat(operationsOfType(BackupOperations.BACKUP))
@@ -416,7 +416,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
         reconcileBackupsUntil(() -> !events("BACKUPS_ENABLED").isEmpty());
 
         CLUSTERS.declareBackups(db, Optional.empty(), PostgresClusterSpec.Bootstrap.INITDB);
-        backupReconciler.runOnce();
+        backupReconciler().runOnce();
         assertThat(events("BACKUPS_DISABLED")).as("the servers still archive").isEmpty();
         reconcileBackupsUntil(() -> !events("BACKUPS_DISABLED").isEmpty());
 
@@ -438,12 +438,12 @@ class BackupsApiTest extends RecoveryApiTestBase {
                 "Europe/Berlin");
         startWithBackups(BACKUPS.withSchedule(hourly));
         repository().add(BackupType.FULL, Optional.empty());
-        scheduler.runOnce();
+        scheduler().runOnce();
         failOver();
 
         skipTime(Duration.ofHours(1));
         runUntil(() -> {
-            scheduler.runOnce();
+            scheduler().runOnce();
             return repository().backups.size() > 1 && !events("BACKUP_VERIFIED").isEmpty();
         });
 

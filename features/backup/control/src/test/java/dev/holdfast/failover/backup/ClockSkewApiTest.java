@@ -8,7 +8,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import dev.holdfast.api.agent.ClockApi;
 import dev.holdfast.api.backup.JobAction;
-import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.clock.ClockHistory;
 import dev.holdfast.failover.clock.ClockReconciler;
 import dev.holdfast.model.backup.BackupType;
@@ -97,11 +96,6 @@ class ClockSkewApiTest extends RecoveryApiTestBase {
         return mvc.perform(withBody(
                 "{\"cluster\": \"%1$s\", \"confirm\": \"%1$s\", \"target\": {\"time\": \"%2$s\"}}".formatted(db, time),
                 withScope("admin", post("/api/v1/restores" + query))));
-    }
-
-    @Test
-    void storedFormatIsUnchanged() {
-        StoredFormat.verify(ClockHistory.TYPE.kind(), ClockHistory.class);
     }
 
     @Test

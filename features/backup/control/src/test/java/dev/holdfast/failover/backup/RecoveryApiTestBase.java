@@ -15,6 +15,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.StepState;
@@ -25,8 +26,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.test.web.servlet.ResultActions;
 
 /** Base class for tests of backups and restores. Their controllers run only when the test steps them. */
@@ -35,19 +34,20 @@ public abstract class RecoveryApiTestBase extends FailoverApiTestBase {
     public static final BackupSettings BACKUPS = HoldfastJson.jsonMapper().readValue("""
             {"repository": {"directory": "/backups", "encryptionKey": "SECRET-0123456789"}}""", BackupSettings.class);
 
-    @Autowired
-    @Qualifier("operationController")
-    public Controller<OperationId> operations;
-
-    @Autowired
-    @Qualifier("backupReconciler")
-    public Controller<ClusterId> backupReconciler;
-
-    @Autowired
-    @Qualifier("backupScheduler")
-    public Controller<String> scheduler;
-
     private Duration skippedTime = Duration.ZERO;
+
+    public Controller<?> operations() {
+        return TestControllers.named(controllers, "operations");
+    }
+
+    @SuppressWarnings("unchecked") // Its keys are cluster IDs.
+    public Controller<ClusterId> backupReconciler() {
+        return (Controller<ClusterId>) TestControllers.named(controllers, "backups");
+    }
+
+    public Controller<?> scheduler() {
+        return TestControllers.named(controllers, "backup-schedules");
+    }
 
     /** Other test classes share the clock. */
     @AfterEach
@@ -92,7 +92,7 @@ public abstract class RecoveryApiTestBase extends FailoverApiTestBase {
     /** Steps the operations and the failover controller. */
     public void runUntil(BooleanSupplier condition) {
         reconcileUntil(() -> {
-            operations.runOnce();
+            operations().runOnce();
             return condition.getAsBoolean();
         });
     }

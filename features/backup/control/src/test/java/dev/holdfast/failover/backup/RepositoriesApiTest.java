@@ -53,8 +53,8 @@ class RepositoriesApiTest extends RecoveryApiTestBase {
 
         runUntil(() -> {
             skipTime(Duration.ofSeconds(4));
-            backupReconciler.wake(db);
-            backupReconciler.runOnce();
+            backupReconciler().wake(db);
+            backupReconciler().runOnce();
             return FakeBackupAgent.of(agent("a"))
                             .jobs(JobAction.ApplyRetention.class)
                             .size()
@@ -77,7 +77,7 @@ class RepositoriesApiTest extends RecoveryApiTestBase {
                 Optional.of("0 * * * *"), Optional.empty(), Optional.empty(), Optional.empty(), "UTC")));
         second().failing.add(JobAction.TakeBackup.class);
         runUntil(() -> {
-            scheduler.runOnce();
+            scheduler().runOnce();
             return CLUSTERS.store
                     .read(view -> view.scheduledUntil("backups/" + db + "/second/full"))
                     .isPresent();
@@ -85,7 +85,7 @@ class RepositoriesApiTest extends RecoveryApiTestBase {
         skipTime(Duration.ofHours(1));
 
         fastForwardUntil(() -> {
-            scheduler.runOnce();
+            scheduler().runOnce();
             // Shortly before a full hour, the schedules start a second round.
             List<Operation> backups = operationsOfType(BackupOperations.BACKUP);
             return backups.size() >= 2

@@ -15,7 +15,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.PostgresClusterSpec;
-import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -25,8 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.test.web.servlet.ResultActions;
 
 /** Tests restores that pause before their cutover. The primary is a, and b has the copy. */
@@ -34,10 +32,6 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
 
     private static final String PATH = "/api/v1/restores";
     private static final String CONFIRMED = "{\"confirm\": \"DB\"}";
-
-    @Autowired
-    @Qualifier("leftoverCopyReconciler")
-    Controller<String> leftoverCopies;
 
     /** DB stands for the cluster's ID. */
     private ResultActions send(String scope, String path, String body) throws Exception {
@@ -90,7 +84,7 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
                 .andExpect(jsonPath("$.preview.host").value(host))
                 .andExpect(jsonPath("$.preview.port").value(5433))
                 .andExpect(jsonPath("$.preview.uri").value("postgresql://" + host + ":5433/postgres"));
-        operations.stop();
+        operations().stop();
 
         assertInstalledAfterApproval(id);
         assertThat(operation(id).locks()).contains("nodes/" + db);
@@ -222,7 +216,7 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
     }
 
     private void deleteLeftoverCopies() {
-        leftoverCopies.runOnce();
+        TestControllers.named(controllers, "restore-copies").runOnce();
     }
 
     @Test

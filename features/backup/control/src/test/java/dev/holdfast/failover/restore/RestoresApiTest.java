@@ -348,7 +348,7 @@ class RestoresApiTest extends RecoveryApiTestBase {
         agents().forEach(agent -> agent.state = PostgresState.CRASHED);
         OperationId id = start();
         CLUSTERS.await(db, () -> {
-            operations.runOnce();
+            operations().runOnce();
             return isSuspended();
         });
 
@@ -474,7 +474,7 @@ class RestoresApiTest extends RecoveryApiTestBase {
 
         for (OperationStep step : operation(id).steps()) {
             runUntil(() -> stateOf(id, step.id()) != StepState.PENDING);
-            operations.stop();
+            operations().stop();
         }
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
@@ -629,7 +629,7 @@ class RestoresApiTest extends RecoveryApiTestBase {
         CLUSTERS.delete(db);
         CLUSTERS.redeclare(db);
         CLUSTERS.await(db, () -> {
-            operations.runOnce();
+            operations().runOnce();
             skipTime(Duration.ofSeconds(4));
             return operation(id).state().isFinal();
         });
@@ -660,7 +660,7 @@ class RestoresApiTest extends RecoveryApiTestBase {
         OperationId id = startAndReach("install");
         awaitSteady();
 
-        operations.stop();
+        operations().stop();
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(agent("a").commands())

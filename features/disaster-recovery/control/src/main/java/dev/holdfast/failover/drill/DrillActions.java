@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /** Performs the queries of drills. Calls block. */
+@Component
 public record DrillActions(PlanActions plans, ReadinessAssessor assessor, TrafficClient gateways) {
 
     /** The reports of the gateways that responded, by address, and the errors of the others. */

@@ -4,7 +4,7 @@ import dev.holdfast.failover.drill.decision.DrillAction;
 import dev.holdfast.failover.drill.decision.DrillReporter;
 import dev.holdfast.failover.drill.decision.DrillRules;
 import dev.holdfast.failover.drill.decision.ErrorWindow;
-import dev.holdfast.failover.drplan.CallRunner;
+import dev.holdfast.failover.drplan.PlanCalls;
 import dev.holdfast.failover.drplan.RegionCommands;
 import dev.holdfast.failover.drplan.decision.CallResult;
 import dev.holdfast.failover.drplan.decision.PlanAction;
@@ -30,11 +30,11 @@ public final class DrillHandler implements OperationHandler<PlanCall> {
     private final PlanRun run;
     private final DrillActions actions;
     private final Restores restores;
-    private final CallRunner calls;
+    private final PlanCalls calls;
     private final AtomicReference<ErrorWindow> errors = new AtomicReference<>(ErrorWindow.EMPTY);
     private volatile @Nullable Instant samplingSince;
 
-    public DrillHandler(Operation operation, DrillActions actions, Restores restores, CallRunner calls) {
+    public DrillHandler(Operation operation, DrillActions actions, Restores restores, PlanCalls calls) {
         this.operation = operation;
         this.run = PlanRun.of(operation);
         this.actions = actions;

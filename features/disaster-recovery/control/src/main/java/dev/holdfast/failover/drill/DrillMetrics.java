@@ -7,6 +7,7 @@ import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.signal.Gauges;
@@ -22,12 +23,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
 
 /** Exports the last finished drill of each plan and mode. The values come from the store, so they survive restarts. */
+@Component
 public final class DrillMetrics implements Reconciler<String>, SignalSource {
 
     private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -61,13 +63,13 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
     }
 
     @Override
-    public Set<String> keys() {
-        return plans.plans().isEmpty() ? Set.of() : Set.of("drills");
+    public ControllerOptions options() {
+        return new ControllerOptions("drill-metrics", 1, Duration.ofSeconds(15), Duration.ofSeconds(5));
     }
 
     @Override
-    public Optional<String> leaseName(String key) {
-        return Optional.of("drill-metrics");
+    public Set<String> keys() {
+        return plans.plans().isEmpty() ? Set.of() : Set.of("drills");
     }
 
     @Override

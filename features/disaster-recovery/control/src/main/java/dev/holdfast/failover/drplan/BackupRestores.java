@@ -13,8 +13,10 @@ import dev.holdfast.model.recovery.VerificationReport;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Plans restore steps with the operations of the backup and restore features. */
+@Component
 final class BackupRestores implements Restores {
 
     @Override

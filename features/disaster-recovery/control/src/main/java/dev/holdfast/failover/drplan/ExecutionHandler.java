@@ -20,9 +20,9 @@ public final class ExecutionHandler implements OperationHandler<PlanCall> {
     private final PlanRun run;
     private final PlanActions actions;
     private final Restores restores;
-    private final CallRunner calls;
+    private final PlanCalls calls;
 
-    public ExecutionHandler(Operation operation, PlanActions actions, Restores restores, CallRunner calls) {
+    public ExecutionHandler(Operation operation, PlanActions actions, Restores restores, PlanCalls calls) {
         this.operation = operation;
         this.run = PlanRun.of(operation);
         this.actions = actions;

@@ -8,7 +8,7 @@ import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.decision.RunSnapshot;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrStep;
-import dev.holdfast.failover.maintenance.PrimaryRequests;
+import dev.holdfast.failover.primary.api.PrimaryRequests;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.client.ServiceReplicas;
@@ -16,8 +16,10 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.operation.Operation;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Performs the actions of plans. Calls block. */
+@Component
 public record PlanActions(
         ClusterStateStore store,
         ServiceReplicas<RegionServiceApi> regionService,

@@ -7,6 +7,7 @@ import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.signal.Gauges;
@@ -24,8 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 
 /** Assesses each plan periodically, exports the result, and journals every change of a check's status. */
+@Component
 public final class ReadinessReconciler implements Reconciler<ReadinessReconciler.Key> {
 
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -50,15 +53,15 @@ public final class ReadinessReconciler implements Reconciler<ReadinessReconciler
     }
 
     @Override
+    public ControllerOptions options() {
+        return new ControllerOptions("dr-plans", 2, Duration.ofSeconds(15), Duration.ofSeconds(5));
+    }
+
+    @Override
     public Set<Key> keys() {
         return plans.plans().stream()
                 .map(plan -> new Key(plan.id(), plan.version()))
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    @Override
-    public Optional<String> leaseName(Key key) {
-        return Optional.of("dr-plans");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.holdfast.failover.drplan;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.holdfast.testing.ArchitectureRules;
@@ -10,6 +11,7 @@ import dev.holdfast.testing.ArchitectureRules;
 @AnalyzeClasses(
         packages = {"dev.holdfast.failover.drplan", "dev.holdfast.failover.drill"},
         importOptions = ArchitectureRules.MainClasses.class)
+@ArchTag("integration")
 class DisasterRecoveryArchitectureTest {
 
     @ArchTest

@@ -58,6 +58,7 @@ import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.FakeGateway;
 import dev.holdfast.platform.store.StateView;
@@ -143,12 +144,15 @@ abstract class DrPlanTestBase {
 
     private final ClusterStateReplica cache = new ClusterStateReplica(
             store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-    private final Controller<ClusterId> primaries = PrimaryReconciler.controller(
+    private final Controller<ClusterId> primaries = TestControllers.of(
             runtime(),
             cache,
-            new FailoverClients(clusters.agentClients, clusters.web, Runnable::run),
-            new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
-            new FailoverMetrics(meters, store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())));
+            (owner, state) -> new PrimaryReconciler(
+                    owner,
+                    state,
+                    new FailoverClients(clusters.agentClients, clusters.web, Runnable::run),
+                    new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
+                    new FailoverMetrics(meters, store, new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
     private Controller<OperationId> engine = newEngine();
 
     @BeforeEach
@@ -183,14 +187,18 @@ abstract class DrPlanTestBase {
                 () -> Optional.ofNullable(traffic).orElseThrow(() -> new ResourceAccessException("refused")));
         DrillActions drills =
                 new DrillActions(actions, assessor, FakeGateway.clientOf(() -> Map.of("gateway-1", gateway)));
-        Supplier<CallRunner> calls = () -> new CallRunner(call -> executor.execute(call), Duration.ZERO);
+        Supplier<PlanCalls> calls = () -> new PlanCalls(call -> executor.execute(call), Duration.ZERO);
         ReconcilerRuntime runtime = runtime();
         return runtime.newController(
                 new ControllerOptions("operations", 1, Duration.ofDays(1), Duration.ofMillis(10)),
                 new OperationEngine(
                         runtime,
                         () -> store.read(StateView::revision),
-                        new OperationEngine.Options("test", Duration.ofMillis(10), Duration.ofSeconds(1)),
+                        new OperationEngine.Options(
+                                new ControllerOptions("operations", 1),
+                                "test",
+                                Duration.ofMillis(10),
+                                Duration.ofSeconds(1)),
                         Map.of(
                                 PlanRun.EXECUTION,
                                 operation -> new ExecutionHandler(operation, actions, new FakeRestores(), calls.get()),

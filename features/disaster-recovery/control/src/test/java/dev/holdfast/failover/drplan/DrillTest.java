@@ -375,7 +375,8 @@ class DrillTest extends DrPlanTestBase {
         Controller<String> scheduler = runtime()
                 .newController(
                         new ControllerOptions("drill-schedules", 1, Duration.ofDays(1), Duration.ofSeconds(1)),
-                        new OperationScheduler(store, new DrillSchedules(plans)));
+                        new OperationScheduler(
+                                new ControllerOptions("schedules", 1), store, new DrillSchedules(plans)));
         scheduler.runOnce();
 
         clusters.advanceClock(Duration.ofHours(1));

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * these kinds are recorded when the schema has just been copied, and exactly those are accepted later. The older server's
  * {@code pg_dump} could not do the comparison before a rollback, because it rejects a newer server.
  */
-final class DefinitionComparison {
+record DefinitionComparison(TaskContext task, String database) {
 
     private static final String QUERY = Catalog.script("definitions.sql");
 
@@ -69,14 +69,6 @@ final class DefinitionComparison {
 
     /** @param digest identifies the object, the property and both values, whichever cluster is serving */
     private record Difference(String object, String property, Cause cause, String digest) {}
-
-    private final TaskContext task;
-    private final String database;
-
-    DefinitionComparison(TaskContext task, String database) {
-        this.task = task;
-        this.database = database;
-    }
 
     /** Runs on the target, right after it has got the source's schema. */
     void acceptVersionDifferences()

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Copies the owners of the extensions of one database and of their member objects, which {@code pg_dump} omits. */
-final class ExtensionOwners {
+record ExtensionOwners(AdminSession local, AdminSession peer) {
 
     /**
      * Selects the start of the command that changes each member, and its owner. A sequence follows the table that owns
@@ -56,14 +56,6 @@ final class ExtensionOwners {
             INSERT INTO pg_shdepend (dbid, classid, objid, objsubid, refclassid, refobjid, deptype)
             SELECT database, class, extension, 0, 'pg_authid'::regclass, extowner, 'o' FROM changed WHERE extowner >= 16384
             RETURNING objid""";
-
-    private final AdminSession local;
-    private final AdminSession peer;
-
-    ExtensionOwners(AdminSession local, AdminSession peer) {
-        this.local = local;
-        this.peer = peer;
-    }
 
     /** Members that only one version of an extension has keep their owner. */
     void copy() throws SQLException {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Copies roles, their memberships and settings, the properties of databases, and privileges on parameters. Logical
  * replication omits them, and event triggers cannot freeze them. The output of {@code pg_dumpall} could be applied only once.
  */
-final class GlobalObjects {
+record GlobalObjects(TaskContext task) {
 
     private static final String QUERY = Catalog.script("global-objects.sql");
     private static final String PARAMETER_PRIVILEGES = Catalog.script("parameter-privileges.sql");
@@ -30,12 +30,6 @@ final class GlobalObjects {
      * @param subject names the property without its value, which can be a password
      */
     private record Property(String undo, String subject) {}
-
-    private final TaskContext task;
-
-    GlobalObjects(TaskContext task) {
-        this.task = task;
-    }
 
     /** Makes this server's objects equal to the other cluster's, except for its own superuser and Holdfast's roles. */
     void copy() throws SQLException, PostgresException {

@@ -15,7 +15,7 @@ import java.util.Set;
  * The triggers that reject DDL in one database, and writes while it is fenced. They are in the catalog, so they survive
  * restarts and failovers, and apply to every session. See {@code guards.sql}.
  */
-final class Guards {
+record Guards(TaskContext task, AdminSession session) {
 
     /** The SQLSTATEs of a lock timeout and of a deadlock. */
     private static final Set<String> LOCK_FAILURES = Set.of("55P03", "40P01");
@@ -81,14 +81,6 @@ final class Guards {
     private static final String SCHEMA = "schema";
     private static final String DEFINITIONS = "definitions";
     private static final String GENERATION = "generation";
-
-    private final TaskContext task;
-    private final AdminSession session;
-
-    Guards(TaskContext task, AdminSession session) {
-        this.task = task;
-        this.session = session;
-    }
 
     /** A schema that an ordinary role has created under the same name does not count. */
     boolean areInstalled() throws SQLException {

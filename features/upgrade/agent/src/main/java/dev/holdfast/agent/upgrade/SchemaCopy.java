@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Creates the source's databases and their schemas on the target, in the two parts of a {@link TableOfContents}. */
-final class SchemaCopy {
+record SchemaCopy(TaskContext task, PostgresBinaries binaries) {
 
     static final List<String> PROGRAMS = List.of("pg_dump", "pg_restore");
 
@@ -19,14 +19,6 @@ final class SchemaCopy {
     private static final String TERMINATE_EARLIER_RESTORE = """
             SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity
             WHERE datname = current_database() AND application_name = ? AND state = 'active' AND query ~ '^(CREATE|ALTER) '""";
-
-    private final TaskContext task;
-    private final PostgresBinaries binaries;
-
-    SchemaCopy(TaskContext task, PostgresBinaries binaries) {
-        this.task = task;
-        this.binaries = binaries;
-    }
 
     /** Leaves every database fenced, and ready for its rows. */
     void run() throws SQLException, PostgresException, UpgradeInvalidatedException, InterruptedException, IOException {

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.upgrade;
 
+import dev.holdfast.agent.postgres.Job;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -14,10 +15,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +30,7 @@ final class TaskRunner {
     /** No caller waits for the monitor, which runs for days, so its failures are a problem of the node. */
     private static final String FOLLOWING = "follow the serving cluster of an upgrade, so the listeners cannot move";
 
-    private record Run(TaskContext context, Thread thread, CompletableFuture<UpgradeTaskStatus> result) {}
+    private record Run(TaskContext context, Job<UpgradeTaskStatus> job) {}
 
     private final LocalServer server;
     private final PostgresBinaries binaries;
@@ -56,15 +53,10 @@ final class TaskRunner {
         if (run.isEmpty()) {
             return new UpgradeTaskStatus(State.RUNNING, "");
         }
-        try {
-            UpgradeTaskStatus result = run.get().result().get(WAIT.toMillis(), TimeUnit.MILLISECONDS);
-            forget(run.get());
-            return result;
-        } catch (TimeoutException _) {
-            return new UpgradeTaskStatus(State.RUNNING, run.get().context().progress());
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("The result of a task is never an exception", e);
-        }
+        Optional<UpgradeTaskStatus> result = run.get().job().await(WAIT);
+        result.ifPresent(_ -> forget(run.get()));
+        return result.orElseGet(
+                () -> new UpgradeTaskStatus(State.RUNNING, run.get().context().progress()));
     }
 
     /** Returns empty if the request must yield to the running task, or to the end of its upgrade. */
@@ -77,13 +69,13 @@ final class TaskRunner {
                 .contains(request.task())) {
             endedUpgrade = Optional.of(request.upgrade());
         } else if (endedUpgrade.equals(Optional.of(request.upgrade()))
-                || current.filter(run -> !run.result().isDone() && outranks(run.context(), context))
+                || current.filter(run -> run.job().result().isEmpty() && outranks(run.context(), context))
                         .isPresent()) {
             return Optional.empty();
         }
-        current.filter(run -> !run.result().isDone()).ifPresent(run -> {
+        current.filter(run -> run.job().result().isEmpty()).ifPresent(run -> {
             run.context().abort();
-            run.thread().interrupt();
+            run.job().cancel("Another task has replaced this one");
         });
         warm.ifPresent(finished -> {
             // Only these tasks follow at once. Before any other, the sessions may have been idle for hours.
@@ -96,12 +88,13 @@ final class TaskRunner {
             }
         });
         warm = Optional.empty();
-        CompletableFuture<UpgradeTaskStatus> result = new CompletableFuture<>();
-        Thread thread = Thread.ofPlatform()
-                .daemon()
-                .name("upgrade-task")
-                .start(() -> result.complete(release(context, execute(context))));
-        current = Optional.of(new Run(context, thread, result));
+        Job<UpgradeTaskStatus> job = new Job<>(
+                Thread.ofPlatform().daemon().name("upgrade-task"),
+                () -> execute(context),
+                error -> failure(State.FAILED, error),
+                result -> release(context, result));
+        job.start();
+        current = Optional.of(new Run(context, job));
         return current;
     }
 
@@ -132,21 +125,13 @@ final class TaskRunner {
         return result;
     }
 
-    private UpgradeTaskStatus execute(TaskContext context) {
+    private UpgradeTaskStatus execute(TaskContext context)
+            throws SQLException, PostgresException, IOException, InterruptedException {
         try {
             return new UpgradeTaskStatus(State.SUCCEEDED, new UpgradeTasks(context, binaries).run());
         } catch (UpgradeInvalidatedException e) {
             log.warn("The upgrade is invalid: {}", e.getMessage());
             return failure(State.INVALIDATED, e.getMessage());
-        } catch (SQLException | PostgresException | IOException e) {
-            log.debug("The upgrade task {} failed", context.request().task(), e);
-            return failure(State.FAILED, e.getMessage());
-        } catch (InterruptedException _) {
-            return failure(State.FAILED, "Another task has interrupted this one");
-        } catch (RuntimeException e) {
-            log.error(
-                    "Unexpected error in the upgrade task {}", context.request().task(), e);
-            return failure(State.FAILED, "Unexpected error: " + e);
         }
     }
 

@@ -4,9 +4,9 @@ import static dev.holdfast.agent.postgres.UpgradeNames.NAME;
 import static dev.holdfast.agent.postgres.UpgradeNames.SLOT_PREFIX;
 
 import dev.holdfast.agent.backup.CopyCleanup;
+import dev.holdfast.agent.backup.IsolatedServer;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.AdminSession;
-import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.api.upgrade.UpgradeTask;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Removes the objects of an upgrade from a server, or from a restored copy of one. */
-final class UpgradeRemoval {
+record UpgradeRemoval(TaskContext task) {
 
     /**
      * Drops the subscription without contacting the publisher, which may be down. From a restored copy, that contact would
@@ -71,12 +71,6 @@ final class UpgradeRemoval {
 
     /** The key under which version 0.1.0 keeps the system identifier that ends the names of its table copy slots. */
     private static final String SUBSCRIBER = "subscriber";
-
-    private final TaskContext task;
-
-    UpgradeRemoval(TaskContext task) {
-        this.task = task;
-    }
 
     /** Removes the objects of an upgrade from a restored copy, which would otherwise reject DDL and perhaps writes. */
     @Component

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.postgresql.util.PasswordUtil;
 
 /** Runs one task of an upgrade on all databases of the node's server. Every task can be interrupted and repeated. */
-final class UpgradeTasks {
+record UpgradeTasks(TaskContext task, PostgresBinaries binaries) {
 
     /** More than a subscriber that keeps up falls behind. */
     private static final long LAG_BYTES = 64L << 20;
@@ -37,14 +37,6 @@ final class UpgradeTasks {
 
     /** The key that a database of the target has once all its rows are copied. */
     private static final String ROWS_COPIED = "rows copied";
-
-    private final TaskContext task;
-    private final PostgresBinaries binaries;
-
-    UpgradeTasks(TaskContext task, PostgresBinaries binaries) {
-        this.task = task;
-        this.binaries = binaries;
-    }
 
     /** Returns what was achieved. */
     String run()

@@ -3,7 +3,6 @@ package dev.holdfast.failover.upgrade;
 import dev.holdfast.api.upgrade.UpgradeAgentApi;
 import dev.holdfast.failover.upgrade.decision.Upgrade;
 import dev.holdfast.model.secret.Secret;
-import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.operation.OperationTypes;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -12,11 +11,9 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.web.client.RestClient;
 
 /** Configures the operation type of major upgrades. */
 @Configuration(proxyBeanMethods = false)
@@ -31,9 +28,8 @@ class UpgradeConfiguration {
     private static final int PASSWORD_BYTES = 32;
 
     @Bean
-    UpgradeAgents upgradeAgents(
-            ClusterStateStore store, RestClient.Builder builder, Credentials credentials, SecretFiles secrets) {
-        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
+    UpgradeAgents upgradeAgents(ClusterStateStore store, HttpClients agentClients, SecretFiles secrets) {
+        HttpClients clients = agentClients.withConnectTimeout(CONNECT_TIMEOUT);
         return new UpgradeAgents(
                 store,
                 clients.agentClients(UpgradeAgentApi.class, INVENTORY_TIMEOUT),
@@ -43,11 +39,10 @@ class UpgradeConfiguration {
 
     @Bean
     OperationTypes upgradeOperationTypes(
-            ReconcilerRuntime runtime, UpgradeAgents agents, SecretFiles secrets, ExecutorService operationCalls) {
+            ReconcilerRuntime runtime, UpgradeAgents agents, SecretFiles secrets, Executor executor) {
         UpgradeClients clients = new UpgradeClients(
                 runtime.store(), agents, secrets, runtime.nanoClock(), UpgradeConfiguration::newPassword);
-        return new OperationTypes(
-                Map.of(Upgrade.TYPE, operation -> new UpgradeHandler(clients, operationCalls, operation.id())));
+        return OperationTypes.of(operation -> new UpgradeHandler(clients, executor, operation.id()), Upgrade.TYPE);
     }
 
     private static Secret newPassword() {

@@ -12,9 +12,6 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
@@ -87,7 +84,6 @@ final class MemoryChange extends MemoryView implements StateChange {
                 tables().nodes.values().stream().anyMatch(node -> node.region().equals(region));
         require(!inUse, "region " + region + " still has nodes");
 
-        tables().routingControls.keySet().removeIf(control -> control.region().equals(region));
         deleteMatching(resource -> resource.region().equals(Optional.of(region)));
         tables().regions.remove(region);
     }
@@ -105,9 +101,6 @@ final class MemoryChange extends MemoryView implements StateChange {
         requireRecorded();
         nodesOf(cluster).forEach(node -> delete(node.id()));
         tables().primaries.remove(cluster);
-        tables().spares.remove(cluster);
-        tables().cachePurges.remove(cluster);
-        tables().routingControls.keySet().removeIf(control -> control.cluster().equals(Optional.of(cluster)));
         deleteMatching(resource -> resource.cluster().equals(Optional.of(cluster)));
         tables().clusters.remove(cluster);
     }
@@ -171,24 +164,6 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public void purgeCache(ClusterId cluster) {
-        require(cluster(cluster).isPresent(), "cluster " + cluster + " does not exist");
-        tables().cachePurges.put(cluster, revision());
-    }
-
-    @Override
-    public ClusterSpares put(ClusterSpares spares) {
-        requireVersion(
-                "spares of " + spares.cluster(),
-                spares(spares.cluster()).map(ClusterSpares::version),
-                spares.version());
-        require(cluster(spares.cluster()).isPresent(), "cluster " + spares.cluster() + " does not exist");
-        ClusterSpares stored = spares.withVersion(revision());
-        tables().spares.put(stored.cluster(), stored);
-        return stored;
-    }
-
-    @Override
     public ClusterPrimary put(ClusterPrimary primary) {
         requireVersion(
                 "primary of " + primary.cluster(),
@@ -197,43 +172,6 @@ final class MemoryChange extends MemoryView implements StateChange {
         require(cluster(primary.cluster()).isPresent(), "cluster " + primary.cluster() + " does not exist");
         ClusterPrimary stored = primary.withVersion(revision());
         tables().primaries.put(stored.cluster(), stored);
-        return stored;
-    }
-
-    @Override
-    public GlobalPause put(GlobalPause pause) {
-        requireVersion("global pause", globalPause().map(GlobalPause::version), pause.version());
-        GlobalPause stored = pause.withVersion(revision());
-        tables().globalPause = Optional.of(stored);
-        return stored;
-    }
-
-    @Override
-    public void deleteGlobalPause() {
-        requireRecorded();
-        tables().globalPause = Optional.empty();
-    }
-
-    @Override
-    public List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls) {
-        return controls.stream().map(this::put).toList();
-    }
-
-    @Override
-    public RoutingControl put(RoutingControl control) {
-        requireVersion(
-                "routing control " + control.id(),
-                Optional.ofNullable(tables().routingControls.get(control.id())).map(RoutingControl::version),
-                control.version());
-        require(
-                region(control.id().region()).isPresent(),
-                "region " + control.id().region() + " does not exist");
-        require(
-                control.id().cluster().isEmpty()
-                        || control.id().cluster().flatMap(this::cluster).isPresent(),
-                "the cluster of routing control " + control.id() + " does not exist");
-        RoutingControl stored = control.withVersion(revision());
-        tables().routingControls.put(stored.id(), stored);
         return stored;
     }
 

@@ -14,13 +14,11 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.CoreResources;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
@@ -161,38 +159,8 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
-    public List<ClusterSpares> spares() {
-        return List.copyOf(tables().spares.values());
-    }
-
-    @Override
-    public Map<ClusterId, Revision> cachePurges() {
-        return Map.copyOf(tables().cachePurges);
-    }
-
-    @Override
-    public Optional<Revision> cachePurge(ClusterId cluster) {
-        return Optional.ofNullable(tables().cachePurges.get(cluster));
-    }
-
-    @Override
-    public Optional<ClusterSpares> spares(ClusterId cluster) {
-        return Optional.ofNullable(tables().spares.get(cluster));
-    }
-
-    @Override
     public Optional<ClusterPrimary> primary(ClusterId cluster) {
         return Optional.ofNullable(tables().primaries.get(cluster));
-    }
-
-    @Override
-    public Optional<GlobalPause> globalPause() {
-        return tables().globalPause;
-    }
-
-    @Override
-    public List<RoutingControl> routingControls() {
-        return List.copyOf(tables().routingControls.values());
     }
 
     @Override
@@ -220,7 +188,15 @@ class MemoryView implements StateView, AutoCloseable {
 
     @Override
     public List<StoredResource> storedResources() {
+        List<String> core = Stream.of(
+                        CoreResources.SPARES,
+                        CoreResources.CACHE_PURGE,
+                        CoreResources.PAUSE,
+                        CoreResources.ROUTING_CONTROL)
+                .map(ResourceType::kind)
+                .toList();
         return tables().resources.entrySet().stream()
+                .filter(entry -> !core.contains(entry.getKey().kind()))
                 .sorted(Map.Entry.comparingByKey(
                         Comparator.comparing(ResourceType.Id::kind).thenComparing(ResourceType.Id::key)))
                 .map(entry -> new StoredResource(

@@ -6,7 +6,6 @@ import dev.holdfast.agent.disk.JsonFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.BaseBackup;
-import dev.holdfast.agent.postgres.clone.PageVerifier;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.json.HoldfastJson;

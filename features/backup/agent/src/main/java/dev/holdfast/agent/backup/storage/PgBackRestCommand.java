@@ -27,7 +27,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs pgBackRest on one repository, and turns its errors into exceptions. */
-final class PgBackRestCommand {
+record PgBackRestCommand(
+        String executable, BackupLocation location, EngineSettings settings, PostgresBinaries binaries) {
 
     private static final Logger log = LoggerFactory.getLogger(PgBackRestCommand.class);
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
@@ -46,18 +47,6 @@ final class PgBackRestCommand {
 
     private static final int MAX_ERROR_LENGTH = 1500;
     private static final int MAX_DEFAULT_PROCESSES = 4;
-
-    private final String executable;
-    private final BackupLocation location;
-    private final EngineSettings settings;
-    private final PostgresBinaries binaries;
-
-    PgBackRestCommand(String executable, BackupLocation location, EngineSettings settings, PostgresBinaries binaries) {
-        this.executable = executable;
-        this.location = location;
-        this.settings = settings;
-        this.binaries = binaries;
-    }
 
     void transfer(List<String> prefix, List<String> arguments, String phase, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {

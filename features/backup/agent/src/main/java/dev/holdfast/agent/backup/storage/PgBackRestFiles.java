@@ -11,18 +11,10 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Locates, lists, creates and removes the files of one stanza with the {@code repo-*} commands. */
-final class PgBackRestFiles {
+record PgBackRestFiles(PgBackRestCommand pgbackrest, BackupLocation location) {
     private static final Pattern LABEL = Pattern.compile("\\d{8}-\\d{6}F(_\\d{8}-\\d{6}[DI])?");
 
     private static final String PUT_EMPTY = "exec \"$0\" \"$@\" </dev/null";
-
-    private final PgBackRestCommand pgbackrest;
-    private final BackupLocation location;
-
-    PgBackRestFiles(PgBackRestCommand pgbackrest, BackupLocation location) {
-        this.pgbackrest = pgbackrest;
-        this.location = location;
-    }
 
     String backupPath() {
         return "backup/" + location.stanza();

@@ -40,20 +40,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/api/v1/drills", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Drills")
-class DrillsController {
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final DrillActions actions;
-    private final OperationCommands operations;
-
-    DrillsController(
-            ClusterStateStore store, WriteExecutor writes, DrillActions actions, OperationCommands operations) {
-        this.store = store;
-        this.writes = writes;
-        this.actions = actions;
-        this.operations = operations;
-    }
+record DrillsController(
+        ClusterStateStore store, WriteExecutor writes, DrillActions actions, OperationCommands operations) {
 
     @GetMapping
     @Operation(

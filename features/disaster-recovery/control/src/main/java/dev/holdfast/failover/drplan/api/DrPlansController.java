@@ -61,28 +61,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/dr-plans")
 @Tag(name = "DR plans")
-class DrPlansController {
+record DrPlansController(
+        ClusterStateStore store,
+        WriteExecutor writes,
+        ReadinessAssessor assessor,
+        OperationCommands operations,
+        SecretFiles secrets) {
 
     private static final String JSON = MediaType.APPLICATION_JSON_VALUE;
-
-    private final ClusterStateStore store;
-    private final WriteExecutor writes;
-    private final ReadinessAssessor assessor;
-    private final OperationCommands operations;
-    private final SecretFiles secrets;
-
-    DrPlansController(
-            ClusterStateStore store,
-            WriteExecutor writes,
-            ReadinessAssessor assessor,
-            OperationCommands operations,
-            SecretFiles secrets) {
-        this.store = store;
-        this.writes = writes;
-        this.assessor = assessor;
-        this.operations = operations;
-        this.secrets = secrets;
-    }
 
     @GetMapping(produces = JSON)
     @Operation(operationId = "listDrPlans", summary = "List DR plans", description = "Sorted by ID.")

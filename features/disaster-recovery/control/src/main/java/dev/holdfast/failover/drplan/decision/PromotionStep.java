@@ -1,7 +1,6 @@
 package dev.holdfast.failover.drplan.decision;
 
 import dev.holdfast.failover.drplan.model.DrStep;
-import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
@@ -116,7 +115,7 @@ public final class PromotionStep extends DeclaredStep {
         List<JournalEvent> promotions = snapshot.view().journal(filter, Optional.empty(), MAX_PROMOTIONS);
         return !promotions.isEmpty()
                 && promotions.stream()
-                        .allMatch(event -> FailoverEvent.NO_DATA_LOSS.equals(
+                        .allMatch(event -> ActiveFailover.NO_DATA_LOSS.equals(
                                 event.entry().evidence().get("dataLossSummary")));
     }
 

@@ -1,0 +1,7 @@
+package dev.holdfast.model.replication;
+
+/** The replication role of a database server. */
+public enum ServerRole {
+    PRIMARY,
+    STANDBY
+}
