@@ -6,7 +6,7 @@
 # See docs/getting-started/compose.md.
 name: holdfast
 
-# Taken from the environment when set. The defaults are in the Dockerfile.
+# Taken from the environment when set. The defaults are in deploy/images/Dockerfile.
 x-base-images: &base-images
   JDK_IMAGE:
   JRE_IMAGE:
@@ -82,7 +82,7 @@ services:
   secrets:
     <<: *container
     image: holdfast/node-agent:dev
-    build: {context: ., target: node-agent, args: *base-images}
+    build: {context: ., dockerfile: deploy/images/Dockerfile, target: node-agent, args: *base-images}
     # The gateway and the database nodes each get a volume with the token hashes and only their own secrets.
     # Prometheus gets only its token, and runs as another user.
     # To rotate the tokens: docker compose run --rm -e ROTATE=1 secrets
@@ -126,6 +126,7 @@ services:
     image: holdfast/region-service:dev
     build:
       context: .
+      dockerfile: deploy/images/Dockerfile
       target: service
       args: {<<: *base-images, SERVICE: region-service}
     healthcheck:
@@ -144,6 +145,7 @@ services:
       SPRING_PROFILES_ACTIVE: ${COMPOSE_PROFILES:+monitoring}
     build:
       context: .
+      dockerfile: deploy/images/Dockerfile
       target: service
       args: {<<: *base-images, SERVICE: health-service}
     healthcheck:
@@ -155,6 +157,7 @@ services:
     image: holdfast/failover-service:dev
     build:
       context: .
+      dockerfile: deploy/images/Dockerfile
       target: service
       args: {<<: *base-images, SERVICE: failover-service}
     healthcheck:
@@ -205,6 +208,7 @@ services:
     image: holdfast/gateway-service:dev
     build:
       context: .
+      dockerfile: deploy/images/Dockerfile
       target: service
       args: {<<: *base-images, SERVICE: gateway-service}
     healthcheck:
@@ -252,7 +256,7 @@ services:
 
   web-1:
     <<: *web
-    build: {context: ., target: sample-node, args: *base-images}
+    build: {context: ., dockerfile: deploy/images/Dockerfile, target: sample-node, args: *base-images}
     command: web-1 a 8080
 
   web-2:

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /release]
+    directories: [/, /deploy/release]
     schedule: {interval: weekly}
     groups:
       spring:

@@ -75,6 +75,10 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource><directory>../deploy/jvm</directory></resource>
+    </resources>
     <plugins>
       <!-- A plain jar next to its libraries, so that the sample nodes can run from it with a minimal class path. -->
       <plugin>

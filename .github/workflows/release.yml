@@ -27,7 +27,7 @@ jobs:
         with: {persist-credentials: false}
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 25}
-      - run: release/build
+      - run: deploy/release/build
       - uses: actions/upload-artifact@v4
         with:
           name: holdfast-${{ github.ref_name }}

@@ -113,13 +113,14 @@ public final class CompactRuntime {
                 .toList();
         return command(
                 new Program(Services.COMBINED, jars, CombinedServices.class.getName()),
-                List.of("-Xms192m", "-Xmn48m", "-Xmx512m", Services.LARGE_CODE_CACHE));
+                Stream.concat(Jvm.options("control").stream(), Stream.of("-Xms192m", "-Xmn48m", "-Xmx512m"))
+                        .toList());
     }
 
     /** Returns the command that runs an agent. Its working directory must be the data directory. */
     public List<String> agentCommand() {
         ExtractedService agent = extractedService(Services.AGENT);
-        return command(new Program(Services.AGENT, agent.jars(), agent.mainClass()), Services.AGENT_OPTIONS);
+        return command(new Program(Services.AGENT, agent.jars(), agent.mainClass()), Jvm.options("agent"));
     }
 
     private static List<String> java() {

@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -47,19 +46,6 @@ public final class Services {
 
     /** The same jar in host mode, which needs its own cache. */
     private static final String HOST_AGENT = "host-agent";
-
-    /** The image and the systemd unit size the heap in the same way. See "Memory" in docs/reference/node-agent.md. */
-    static final List<String> AGENT_OPTIONS = List.of(
-            "-Xms24m",
-            "-Xmn4m",
-            "-XX:MinHeapFreeRatio=20",
-            "-XX:MaxHeapFreeRatio=30",
-            "-XX:TrimNativeHeapInterval=30000",
-            "-Xmx96m",
-            "-Dspring.aot.enabled=true");
-
-    /** With C1's default of 48 MiB, code that runs for the first time, as in a failover, causes full collections. */
-    static final String LARGE_CODE_CACHE = "-XX:ReservedCodeCacheSize=240m";
 
     private static final String HOST = "http://127.0.0.1:";
 
@@ -103,30 +89,19 @@ public final class Services {
         this.postgresBinDir = postgresBinDir;
     }
 
+    /** Returns the options that ship for a service, with a heap limit that suits one small machine. */
     public static List<String> jvmOptions(String service) {
-        List<String> specific = switch (service) {
-            case GATEWAY -> gatewayOptions();
-            // Under light load, C1 alone starts faster and uses less memory.
-            case AGENT ->
-                Stream.concat(AGENT_OPTIONS.stream(), Stream.of("-XX:TieredStopAtLevel=1"))
-                        .toList();
-            case HOST_AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1");
-            default -> List.of("-Xmx192m", "-XX:TieredStopAtLevel=1", LARGE_CODE_CACHE, "-XX:MetaspaceSize=256m");
-        };
-        return Stream.concat(Jvm.COMMON_OPTIONS.stream(), specific.stream()).toList();
-    }
-
-    /** The image and the systemd unit have the same options. See "JVM options" in docs/guides/configuration.md. */
-    private static List<String> gatewayOptions() {
-        List<String> options = new ArrayList<>(List.of(
-                "-Xms64m",
-                "-Xmx384m",
-                "-XX:NewRatio=3",
-                "-XX:+UseCompactObjectHeaders",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-AOTReplayTraining"));
-        if ("Linux".equals(System.getProperty("os.name"))) {
-            options.addAll(List.of("-XX:+UseTransparentHugePages", "-XX:TrimNativeHeapInterval=5000"));
+        List<String> options = new ArrayList<>(Jvm.COMMON_OPTIONS);
+        switch (service) {
+            case AGENT, HOST_AGENT -> options.addAll(Jvm.options("agent"));
+            case GATEWAY -> {
+                options.addAll(Jvm.options("gateway"));
+                options.add("-Xmx384m");
+            }
+            default -> {
+                options.addAll(Jvm.options("control"));
+                options.add("-Xmx192m");
+            }
         }
         return options;
     }

@@ -23,12 +23,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Rejects changes that are incompatible with the last release, whose contracts are in {@code release/contracts}. Other
- * tests ensure that the files compared here match the code. {@code release/set-version} replaces the released contracts.
+ * Rejects changes that are incompatible with the last release, whose contracts are in {@code deploy/release/contracts}. Other
+ * tests ensure that the files compared here match the code. {@code deploy/release/set-version} replaces the released contracts.
  */
 class ReleasedContractsTest {
 
-    private static final Path CONTRACTS = Path.of("../release/contracts");
+    private static final Path CONTRACTS = Path.of("../deploy/release/contracts");
     private static final Path MIGRATIONS = Path.of("../platform/core/src/main/resources/db/migration");
     private static final JsonNode API = OpenApiDocument.YAML.readTree(Path.of("../docs/openapi.yaml"));
 

@@ -65,12 +65,10 @@ public final class HostAgents implements AutoCloseable {
                 "holdfast.access.tokens",
                 List.of(Services.tokenProperties(
                         Services.REGION, digest(token.getBytes(StandardCharsets.UTF_8)), "host-control")));
-        ProcessBuilder agent = new ProcessBuilder(
-                        Jvm.executable(),
-                        "-Xmx96m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-jar",
-                        Services.jar(home, Services.AGENT).toString())
+        List<String> command = new ArrayList<>(List.of(Jvm.executable()));
+        command.addAll(Services.jvmOptions(Services.AGENT));
+        command.addAll(List.of("-jar", Services.jar(home, Services.AGENT).toString()));
+        ProcessBuilder agent = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(host + ".log").toFile());
         agent.environment().put("SPRING_APPLICATION_JSON", JsonMapper.shared().writeValueAsString(settings));

@@ -11,14 +11,12 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 /** The two failures that the default quickstart demonstrates, with real processes under load. */
 @ExtendWith(DefaultQuickstart.class)
-@Tag("essential")
 class QuickstartFailoverIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -2,8 +2,6 @@ package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ActiveFailover;
@@ -11,6 +9,8 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.simulation.SimulatedNode.Row;
 import java.util.ArrayList;
@@ -142,7 +142,7 @@ final class FailoverInvariants {
     /** A restore discards the writes after its target on purpose. No other server may be running as a primary. */
     void onInstalled(SimulatedNode restored) {
         for (SimulatedNode node : world.nodes) {
-            if (node != restored && node.role == Role.PRIMARY && node.postgres != Postgres.FENCED) {
+            if (node != restored && node.role == ServerRole.PRIMARY && node.postgres != ServerState.FENCED) {
                 throw new InvariantViolation(
                         restored.name + " installs restored data, but " + node.name + " is " + node.postgres);
             }
@@ -227,8 +227,8 @@ final class FailoverInvariants {
         SimulatedNode primary = world.node(record.primaryState().primary());
         if (record.primaryState().confirmed()
                 && !isBlockedBy(record, Rejection.Code.RESTORE_IN_PROGRESS)
-                && primary.role == Role.PRIMARY
-                && primary.postgres == Postgres.RUNNING
+                && primary.role == ServerRole.PRIMARY
+                && primary.postgres == ServerState.RUNNING
                 && !primary.impliesGuarantee(record.primaryState().guaranteed())) {
             throw new InvariantViolation("the store guarantees "
                     + record.primaryState().guaranteed() + ", which is stronger than the settings of " + primary.name);

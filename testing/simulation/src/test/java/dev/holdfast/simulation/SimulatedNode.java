@@ -2,8 +2,6 @@ package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.DataLossExposure;
@@ -18,6 +16,8 @@ import dev.holdfast.model.postgres.WriteEvidence;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState.TimelineStart;
 import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.ServerRole;
+import dev.holdfast.model.replication.ServerState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +68,7 @@ final class SimulatedNode {
     private int flushed;
     private int timeline = 1;
     private List<TimelineStart> history = List.of(new TimelineStart(1, Lsn.ZERO));
-    Role role = Role.STANDBY;
+    ServerRole role = ServerRole.STANDBY;
     private @Nullable SimulatedNode upstream;
     private boolean detached;
     private long detachedEpoch;
@@ -90,7 +90,7 @@ final class SimulatedNode {
     long generation;
 
     // Volatile state.
-    Postgres postgres = Postgres.RUNNING;
+    ServerState postgres = ServerState.RUNNING;
     boolean agentUp = true;
     private boolean poweredOff;
     boolean frozen;
@@ -151,7 +151,7 @@ final class SimulatedNode {
     }
 
     void startAsPrimary(SyncQuorum syncQuorum) {
-        role = Role.PRIMARY;
+        role = ServerRole.PRIMARY;
         configuredQuorum = syncQuorum;
         commit.start(syncQuorum, 0);
     }
@@ -187,12 +187,12 @@ final class SimulatedNode {
 
     NodeObservation report() {
         SimulatedNode source = upstream;
-        boolean streams = role == Role.STANDBY
-                && postgres == Postgres.RUNNING
+        boolean streams = role == ServerRole.STANDBY
+                && postgres == ServerState.RUNNING
                 && source != null
                 && source == receivesFrom
                 && SynchronousCommit.isConnected(world.now(), receivedAt);
-        boolean isPrimary = role == Role.PRIMARY && postgres == Postgres.RUNNING && commit.isSettled();
+        boolean isPrimary = role == ServerRole.PRIMARY && postgres == ServerState.RUNNING && commit.isSettled();
         return new NodeObservation(
                 id,
                 accepted,
@@ -201,7 +201,7 @@ final class SimulatedNode {
                 promotable(),
                 new NodeObservation.WalEnd(
                         stoppedCleanly,
-                        postgres == Postgres.RUNNING || stoppedCleanly
+                        postgres == ServerState.RUNNING || stoppedCleanly
                                 ? new WalPosition(timeline, new Lsn(flushed))
                                 : new WalPosition(0, Lsn.ZERO),
                         history.getLast().at(),
@@ -228,7 +228,7 @@ final class SimulatedNode {
                                                 : List.of(),
                                         confirmed(isPrimary),
                                         Optional.empty(),
-                                        postgres == Postgres.RUNNING
+                                        postgres == ServerState.RUNNING
                                                 ? Duration.ZERO
                                                 : Duration.ofMillis(clock() - Math.max(agentStartedAt, stoppedAt)),
                                         List.of(),
@@ -240,7 +240,7 @@ final class SimulatedNode {
                                 .withReplicationSlots(Optional.of(slots(isPrimary)))),
                 new NodeObservation.MaintenanceState(
                         Optional.ofNullable(clonedBy),
-                        postgres == Postgres.RUNNING ? Optional.ofNullable(lastRestartId) : Optional.empty(),
+                        postgres == ServerState.RUNNING ? Optional.ofNullable(lastRestartId) : Optional.empty(),
                         Optional.empty(),
                         Set.of()),
                 new NodeObservation.Freshness(Duration.ZERO, false));
@@ -268,7 +268,7 @@ final class SimulatedNode {
     }
 
     private Promotable promotable() {
-        if (promoting || role != Role.STANDBY) {
+        if (promoting || role != ServerRole.STANDBY) {
             return Promotable.NO;
         }
         return detached ? Promotable.DETACHED : preparedEpoch == accepted.epoch() ? Promotable.PREPARED : Promotable.NO;
@@ -295,7 +295,8 @@ final class SimulatedNode {
     void check(Consumer<ProbeOutcome> callback) {
         run(() -> {
             if (!poweredOff) {
-                boolean listens = postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && !isResyncing());
+                boolean listens =
+                        postgres == ServerState.RUNNING || (postgres == ServerState.STARTING && !isResyncing());
                 callback.accept(listens ? ProbeOutcome.SUCCESS : ProbeOutcome.REFUSED);
             }
         });
@@ -332,7 +333,7 @@ final class SimulatedNode {
             case NodeCommand.Synchronize command -> applyQuorum(command.syncQuorum());
             case NodeCommand.Lease lease -> acquireLease(lease);
             case NodeCommand.Release ignored -> {
-                if (role == Role.PRIMARY) {
+                if (role == ServerRole.PRIMARY) {
                     leased = false;
                 }
             }
@@ -368,10 +369,10 @@ final class SimulatedNode {
         }
         if (isResyncing() || promoting) {
             incomplete = isResyncing();
-            stopPostgres(Postgres.FENCED);
+            stopPostgres(ServerState.FENCED);
         }
         fence(NodeCommand.ShutdownMode.FAST);
-        staysFenced = postgres == Postgres.FENCED;
+        staysFenced = postgres == ServerState.FENCED;
         return staysFenced;
     }
 
@@ -380,7 +381,7 @@ final class SimulatedNode {
         if (!accept(token, data.restore())) {
             return false;
         }
-        if (!data.restore().equals(installedRestore) && postgres == Postgres.FENCED) {
+        if (!data.restore().equals(installedRestore) && postgres == ServerState.FENCED) {
             world.trace.log(() -> name + " installs " + data.restore());
             installedRestore = data.restore();
             wal.clear();
@@ -388,7 +389,7 @@ final class SimulatedNode {
             flushed = wal.size();
             history = data.history();
             timeline = history.getLast().timeline();
-            role = Role.PRIMARY;
+            role = ServerRole.PRIMARY;
             upstream = null;
             detached = false;
             leased = false;
@@ -402,11 +403,11 @@ final class SimulatedNode {
             return false;
         }
         resume();
-        return postgres == Postgres.RUNNING;
+        return postgres == ServerState.RUNNING;
     }
 
     private void acquireLease(NodeCommand.Lease lease) {
-        boolean isPrimary = role == Role.PRIMARY
+        boolean isPrimary = role == ServerRole.PRIMARY
                 || promoting
                 || (detached && detachedEpoch == lease.fencingToken().epoch());
         boolean isForThisInstance = lease.instance().equals(Long.toString(instance));
@@ -427,16 +428,17 @@ final class SimulatedNode {
     }
 
     private boolean stopIfLeaseExpired() {
-        boolean expired = leased && role == Role.PRIMARY && clock() >= leaseUntil + STOP_DELAY - LEASE_CHECK_INTERVAL;
-        if (expired && (postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && !isResyncing()))) {
+        boolean expired =
+                leased && role == ServerRole.PRIMARY && clock() >= leaseUntil + STOP_DELAY - LEASE_CHECK_INTERVAL;
+        if (expired && (postgres == ServerState.RUNNING || (postgres == ServerState.STARTING && !isResyncing()))) {
             world.trace.log(() -> name + "'s lease has expired");
-            stopPostgres(agentUp ? Postgres.FENCED : Postgres.CRASHED);
+            stopPostgres(agentUp ? ServerState.FENCED : ServerState.CRASHED);
         }
         return expired;
     }
 
     private void detach(FencingToken token) {
-        if (role == Role.PRIMARY || promoting || hasUnusableData()) {
+        if (role == ServerRole.PRIMARY || promoting || hasUnusableData()) {
             return;
         }
         leased = false;
@@ -447,13 +449,13 @@ final class SimulatedNode {
         task++;
         detached = true;
         detachedEpoch = token.epoch();
-        if (postgres == Postgres.FENCED) {
+        if (postgres == ServerState.FENCED) {
             start();
         }
     }
 
     private void prepare(FencingToken token) {
-        if (role == Role.STANDBY && !promoting && upstream != null && postgres == Postgres.RUNNING) {
+        if (role == ServerRole.STANDBY && !promoting && upstream != null && postgres == ServerState.RUNNING) {
             preparedEpoch = token.epoch();
         }
     }
@@ -463,11 +465,11 @@ final class SimulatedNode {
     }
 
     private void promote(NodeCommand.Promote command) {
-        if (role == Role.PRIMARY
+        if (role == ServerRole.PRIMARY
                 || promoting
                 || !isPromotableIn(command.fencingToken().epoch())
                 || (leased && clock() >= leaseUntil)
-                || postgres != Postgres.RUNNING) {
+                || postgres != ServerState.RUNNING) {
             return;
         }
         promoting = true;
@@ -483,7 +485,7 @@ final class SimulatedNode {
             }
             promoting = false;
             detached = false;
-            role = Role.PRIMARY;
+            role = ServerRole.PRIMARY;
             flushed = wal.size();
             int next = timeline + 1;
             List<TimelineStart> starts = new ArrayList<>(history);
@@ -501,7 +503,7 @@ final class SimulatedNode {
     }
 
     private boolean isResyncing() {
-        return postgres == Postgres.STARTING && taskUpstream != null;
+        return postgres == ServerState.STARTING && taskUpstream != null;
     }
 
     /** Returns whether the data directory is being replaced, so that no decision relies on it. */
@@ -532,14 +534,14 @@ final class SimulatedNode {
         leased = false;
         if ((reclone && !clonedAlready) || incomplete) {
             resync(source, token, true);
-        } else if (role == Role.PRIMARY || isResyncing()) {
+        } else if (role == ServerRole.PRIMARY || isResyncing()) {
             resync(source, token, cloning && isResyncing());
         } else {
             if (upstream != source) {
                 world.trace.log(() -> name + " follows " + source.name);
             }
             upstream = source;
-            if (postgres == Postgres.FENCED || postgres == Postgres.STOPPED) {
+            if (postgres == ServerState.FENCED || postgres == ServerState.STOPPED) {
                 start();
             }
         }
@@ -547,10 +549,10 @@ final class SimulatedNode {
 
     /** Stops the server, rewinds or clones it, and starts it as a standby of the source. */
     private void resync(SimulatedNode source, FencingToken token, boolean reclone) {
-        stopPostgres(Postgres.STARTING);
+        stopPostgres(ServerState.STARTING);
         staysFenced = false;
         incomplete = false;
-        role = Role.STANDBY;
+        role = ServerRole.STANDBY;
         upstream = source;
         taskUpstream = source.id;
         taskEpoch = token.epoch();
@@ -564,8 +566,8 @@ final class SimulatedNode {
         if (current != task) {
             return;
         }
-        boolean possible = source.postgres == Postgres.RUNNING
-                && source.role == Role.PRIMARY
+        boolean possible = source.postgres == ServerState.RUNNING
+                && source.role == ServerRole.PRIMARY
                 && !source.frozen
                 && !diskFull
                 && world.network.canReach(name, source.name)
@@ -595,7 +597,7 @@ final class SimulatedNode {
         taskUpstream = null;
         cloning = false;
         aheadOfPrimary = false;
-        postgres = Postgres.RUNNING;
+        postgres = ServerState.RUNNING;
         world.trace.log(() -> name + " is a standby of " + source.name + " again, at " + flushed);
     }
 
@@ -624,12 +626,12 @@ final class SimulatedNode {
     }
 
     private void fence(NodeCommand.ShutdownMode mode) {
-        if (postgres == Postgres.FENCED || stopping || isResyncing() || promoting) {
+        if (postgres == ServerState.FENCED || stopping || isResyncing() || promoting) {
             return;
         }
         if (mode == NodeCommand.ShutdownMode.FAST
-                && postgres == Postgres.RUNNING
-                && role == Role.PRIMARY
+                && postgres == ServerState.RUNNING
+                && role == ServerRole.PRIMARY
                 && !diskFull) {
             world.trace.log(() -> name + " stops");
             stopping = true;
@@ -637,15 +639,15 @@ final class SimulatedNode {
             wal.add(new Row(timeline, false));
             flushed = wal.size();
             runLater(60 + world.random.nextInt(100), () -> {
-                stopPostgres(Postgres.FENCED);
+                stopPostgres(ServerState.FENCED);
                 stoppedCleanly = true;
                 world.trace.log(() -> name + " has stopped cleanly at " + flushed);
             });
             return;
         }
         world.trace.log(() -> name + " is fenced");
-        boolean clean = stoppedCleanly && postgres == Postgres.STOPPED;
-        stopPostgres(Postgres.FENCED);
+        boolean clean = stoppedCleanly && postgres == ServerState.STOPPED;
+        stopPostgres(ServerState.FENCED);
         stoppedCleanly = clean;
     }
 
@@ -658,7 +660,7 @@ final class SimulatedNode {
     }
 
     private boolean detectsRollback(WalPosition minimum) {
-        boolean behind = role == Role.PRIMARY
+        boolean behind = role == ServerRole.PRIMARY
                 && (timeline < minimum.timeline() || flushed < minimum.flushed().value());
         if (behind && !rolledBack) {
             throw new InvariantViolation(
@@ -672,10 +674,10 @@ final class SimulatedNode {
 
     private void resume() {
         boolean mayRun = !leased || clock() < leaseUntil;
-        if (role == Role.PRIMARY
+        if (role == ServerRole.PRIMARY
                 && mayRun
-                && postgres != Postgres.RUNNING
-                && postgres != Postgres.STARTING
+                && postgres != ServerState.RUNNING
+                && postgres != ServerState.STARTING
                 && !diskFull) {
             start();
         }
@@ -686,8 +688,8 @@ final class SimulatedNode {
         if (id.equals(lastRestartId)
                 || promoting
                 || stopping
-                || postgres == Postgres.FENCED
-                || postgres == Postgres.STARTING
+                || postgres == ServerState.FENCED
+                || postgres == ServerState.STARTING
                 || diskFull) {
             return;
         }
@@ -701,14 +703,14 @@ final class SimulatedNode {
      * commits.
      */
     private void applyQuorum(SyncQuorum syncQuorum) {
-        if (role != Role.PRIMARY || promoting) {
+        if (role != ServerRole.PRIMARY || promoting) {
             return;
         }
         if (configuredQuorum.equals(syncQuorum)) {
             return;
         }
         configuredQuorum = syncQuorum;
-        if (postgres != Postgres.RUNNING) {
+        if (postgres != ServerState.RUNNING) {
             return;
         }
         commit.reconfigure(syncQuorum);
@@ -724,33 +726,33 @@ final class SimulatedNode {
     // ---- PostgreSQL ----
 
     private void start() {
-        stopPostgres(Postgres.STARTING);
+        stopPostgres(ServerState.STARTING);
         staysFenced = false;
         world.trace.log(() -> name + " starts as " + role);
         runLater(
-                100 + world.random.nextInt(150) + (role == Role.PRIMARY ? recoveryDelay : standbyRecoveryDelay),
+                100 + world.random.nextInt(150) + (role == ServerRole.PRIMARY ? recoveryDelay : standbyRecoveryDelay),
                 this::finishStartup);
     }
 
     private void finishStartup() {
-        if (postgres != Postgres.STARTING) {
+        if (postgres != ServerState.STARTING) {
             return;
         }
         if (diskFull) {
             runLater(200, this::finishStartup);
             return;
         }
-        postgres = Postgres.RUNNING;
+        postgres = ServerState.RUNNING;
         stoppedCleanly = false;
         standbyRecoveryDelay = 0;
-        if (role == Role.PRIMARY && rolledBack) {
+        if (role == ServerRole.PRIMARY && rolledBack) {
             // The WAL of the start itself can overtake a standby that is slightly ahead.
             for (int count = world.random.nextInt(30); count > 0; count--) {
                 wal.add(new Row(timeline, false));
             }
             flushed = wal.size();
         }
-        if (role == Role.PRIMARY) {
+        if (role == ServerRole.PRIMARY) {
             recoveryDelay = 0;
             commit.start(configuredQuorum, wal.size());
             // Rows that were written before the crash and never acknowledged are visible now.
@@ -758,9 +760,9 @@ final class SimulatedNode {
         }
     }
 
-    private void stopPostgres(Postgres state) {
+    private void stopPostgres(ServerState state) {
         incarnation++;
-        if (postgres == Postgres.RUNNING) {
+        if (postgres == ServerState.RUNNING) {
             stoppedAt = clock();
         }
         postgres = state;
@@ -776,14 +778,14 @@ final class SimulatedNode {
     }
 
     void crashPostgres() {
-        if (postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && taskUpstream == null)) {
+        if (postgres == ServerState.RUNNING || (postgres == ServerState.STARTING && taskUpstream == null)) {
             world.trace.log(() -> name + "'s PostgreSQL exits");
-            stopPostgres(Postgres.CRASHED);
-            if (role == Role.STANDBY && agentUp) {
+            stopPostgres(ServerState.CRASHED);
+            if (role == ServerRole.STANDBY && agentUp) {
                 world.scheduler.after(
                         300,
                         () -> run(() -> {
-                            if (agentUp && postgres == Postgres.CRASHED && role == Role.STANDBY) {
+                            if (agentUp && postgres == ServerState.CRASHED && role == ServerRole.STANDBY) {
                                 start();
                             }
                         }));
@@ -800,7 +802,7 @@ final class SimulatedNode {
         leaseUntil = 0; // The lease belonged to the previous boot.
         boolean resyncing = isResyncing();
         NodeId source = taskUpstream;
-        stopPostgres(resyncing ? Postgres.STARTING : staysFenced ? Postgres.FENCED : Postgres.STOPPED);
+        stopPostgres(resyncing ? ServerState.STARTING : staysFenced ? ServerState.FENCED : ServerState.STOPPED);
         if (resyncing) {
             // An incomplete data directory remains incomplete after the crash.
             taskUpstream = source;
@@ -839,7 +841,7 @@ final class SimulatedNode {
         confirmed = Optional.empty();
 
         lastKnownLsn = Optional.empty();
-        if (role == Role.STANDBY && (postgres == Postgres.STOPPED || postgres == Postgres.CRASHED)) {
+        if (role == ServerRole.STANDBY && (postgres == ServerState.STOPPED || postgres == ServerState.CRASHED)) {
             start();
         }
     }
@@ -867,7 +869,7 @@ final class SimulatedNode {
      */
     void write() {
         run(() -> {
-            if (role != Role.PRIMARY || postgres != Postgres.RUNNING || stopping) {
+            if (role != ServerRole.PRIMARY || postgres != ServerState.RUNNING || stopping) {
                 return;
             }
             if (diskFull) {
@@ -910,7 +912,7 @@ final class SimulatedNode {
 
     private void requestWal() {
         SimulatedNode source = upstream;
-        if (source == null || role != Role.STANDBY || postgres != Postgres.RUNNING || diskFull) {
+        if (source == null || role != ServerRole.STANDBY || postgres != ServerState.RUNNING || diskFull) {
             return;
         }
         int from = wal.size();
@@ -929,11 +931,12 @@ final class SimulatedNode {
     }
 
     private void stream(SimulatedNode standby, int from, int end, int streamTimeline, long expectedIncarnation) {
-        if (postgres != Postgres.RUNNING || (role != Role.PRIMARY && !canStreamToStandby(from, streamTimeline))) {
+        if (postgres != ServerState.RUNNING
+                || (role != ServerRole.PRIMARY && !canStreamToStandby(from, streamTimeline))) {
             return;
         }
         boolean conflicts = standby.conflictsWith(this);
-        if (role == Role.PRIMARY && streamTimeline == timeline && (from > flushed || conflicts)) {
+        if (role == ServerRole.PRIMARY && streamTimeline == timeline && (from > flushed || conflicts)) {
             world.network.send(
                     name,
                     standby.name,
@@ -943,7 +946,7 @@ final class SimulatedNode {
                     }));
             return;
         }
-        if (conflicts && role != Role.PRIMARY) {
+        if (conflicts && role != ServerRole.PRIMARY) {
             return;
         }
         if (conflicts || from > flushed || !isOnHistory(streamTimeline, from)) {
@@ -953,7 +956,7 @@ final class SimulatedNode {
                     () -> standby.runOnAgent(() -> standby.onDivergence(this, expectedIncarnation)));
             return;
         }
-        if (role == Role.PRIMARY) {
+        if (role == ServerRole.PRIMARY) {
             onStandbyFlush(standby, end);
         }
         List<Row> rows = List.copyOf(wal.subList(from, flushed));
@@ -985,8 +988,8 @@ final class SimulatedNode {
     private void onDivergence(SimulatedNode source, long expectedIncarnation) {
         if (upstream == source
                 && incarnation == expectedIncarnation
-                && postgres == Postgres.RUNNING
-                && role == Role.STANDBY
+                && postgres == ServerState.RUNNING
+                && role == ServerRole.STANDBY
                 && !promoting) {
             resync(source, accepted, false);
         }
@@ -1016,8 +1019,8 @@ final class SimulatedNode {
             long expectedIncarnation) {
         if (upstream != source
                 || incarnation != expectedIncarnation
-                || postgres != Postgres.RUNNING
-                || role != Role.STANDBY
+                || postgres != ServerState.RUNNING
+                || role != ServerRole.STANDBY
                 || wal.size() != from
                 || promoting) {
             return;
@@ -1041,7 +1044,7 @@ final class SimulatedNode {
                         name,
                         source.name,
                         () -> source.run(() -> {
-                            if (source.incarnation == sourceIncarnation && source.role == Role.PRIMARY) {
+                            if (source.incarnation == sourceIncarnation && source.role == ServerRole.PRIMARY) {
                                 source.onStandbyFlush(this, end);
                             }
                         }));
@@ -1061,7 +1064,7 @@ final class SimulatedNode {
 
     /** Returns whether the node could currently acknowledge a write, given the standbys that are attached to it. */
     boolean couldAcknowledge() {
-        if (role != Role.PRIMARY || postgres != Postgres.RUNNING || stopping) {
+        if (role != ServerRole.PRIMARY || postgres != ServerState.RUNNING || stopping) {
             return false;
         }
         if (leased && clock() >= leaseUntil + STOP_DELAY) {
@@ -1073,7 +1076,7 @@ final class SimulatedNode {
     private boolean hasEnoughStandbys(SyncQuorum settings) {
         long attached = settings.standbys().stream()
                 .map(world::node)
-                .filter(node -> node.upstream == this && node.role == Role.STANDBY)
+                .filter(node -> node.upstream == this && node.role == ServerRole.STANDBY)
                 .count();
         return attached >= settings.required();
     }

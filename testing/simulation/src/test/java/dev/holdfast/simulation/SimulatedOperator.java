@@ -4,13 +4,13 @@ import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeObservation;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ServerRole;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +132,7 @@ final class SimulatedOperator {
     boolean mustChoosePrimary() {
         return world.store.isBlockedBy(Rejection.Code.STALE_RECORD)
                 && world.nodes.stream()
-                                .filter(node -> node.role == Role.PRIMARY)
+                                .filter(node -> node.role == ServerRole.PRIMARY)
                                 .count()
                         != 1;
     }

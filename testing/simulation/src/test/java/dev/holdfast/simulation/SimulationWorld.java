@@ -1,7 +1,6 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.model.Member;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -12,6 +11,7 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.ServerRole;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.time.Instant;
@@ -357,7 +357,7 @@ final class SimulationWorld {
         return record.phase() == FailoverPhase.STEADY
                 && !operator.isRestoring()
                 && invariants.lastAcknowledgmentAt > Math.max(healedAt, now() - 400)
-                && primary.role == Role.PRIMARY
+                && primary.role == ServerRole.PRIMARY
                 && primary.couldAcknowledge()
                 && verdict(primary.id) == HealthStatus.HEALTHY
                 && record.pendingReinit().isEmpty()

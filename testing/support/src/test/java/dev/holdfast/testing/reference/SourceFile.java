@@ -38,7 +38,7 @@ record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees t
 
     static final Path ROOT = SourceTree.ROOT;
 
-    private static final Set<String> NOT_SHIPPED = Set.of("testing", "benchmarks", "quickstart-launcher");
+    private static final Set<String> NOT_SHIPPED = Set.of("testing", "quickstart-launcher");
 
     /** Returns the directories of the modules that make up the services. */
     static List<String> modules() {

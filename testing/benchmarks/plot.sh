@@ -1,12 +1,12 @@
 #!/bin/sh
-# Usage: benchmarks/plot.sh FAILOVER_FOLDER NODEKILL_FOLDER
+# Usage: testing/benchmarks/plot.sh FAILOVER_FOLDER NODEKILL_FOLDER
 # Draws the plots in docs/images from the --folder of "failover.sh --patroni" and of nodekill.sh. Needs gnuplot 5.4.
 set -eu
 if [ $# != 2 ] || [ ! -f "$1/outages.csv" ] || [ ! -f "$2/latencies.csv" ]; then
   sed -n '2,3s/^# //p' "$0" >&2
   exit 2
 fi
-images=$(dirname "$0")/../docs/images
+images=$(dirname "$0")/../../docs/images
 faults=$(awk -F, 'NR > 1 && !seen[$2]++ { printf "%s ", $2 }' "$1/outages.csv")
 
 gnuplot <<END

@@ -10,13 +10,13 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>../deploy/generate-secrets</source>
+      <source>../generate-secrets</source>
       <outputDirectory>bin</outputDirectory>
       <destName>holdfast-generate-secrets</destName>
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>../deploy/generate-certificate</source>
+      <source>../generate-certificate</source>
       <outputDirectory>bin</outputDirectory>
       <destName>holdfast-generate-certificate</destName>
       <fileMode>0755</fileMode>

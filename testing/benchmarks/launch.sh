@@ -1,6 +1,6 @@
 # Sourced by the benchmark scripts. Builds Holdfast, unless the first argument is --no-build, and runs a main class
 # with the remaining arguments.
-home=$(cd "$(dirname "$0")/.." && pwd -P)
+home=$(cd "$(dirname "$0")/../.." && pwd -P)
 . "$home/.mvn/jdk.sh"
 
 launch() {
@@ -15,5 +15,5 @@ launch() {
   # This process generates the load: a large young generation keeps collections out of the measurements.
   exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmn1g \
     "-Dholdfast.home=$home" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    -cp "$home/benchmarks/target/benchmarks.jar" "dev.holdfast.benchmarks.$main_class" "$@"
+    -cp "$home/testing/benchmarks/target/benchmarks.jar" "dev.holdfast.benchmarks.$main_class" "$@"
 }

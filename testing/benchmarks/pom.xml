@@ -6,6 +6,7 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>0.2.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>benchmarks</artifactId>
   <name>Holdfast benchmarks</name>

@@ -5,7 +5,7 @@ export LC_NUMERIC=C
 
 usage() {
   cat <<'END'
-Usage: benchmarks/rejoin.sh [--baseline COMMIT] [--jar FILE] [--baseline-jar FILE] [--megabytes N] [--retain-wal]
+Usage: testing/benchmarks/rejoin.sh [--baseline COMMIT] [--jar FILE] [--baseline-jar FILE] [--megabytes N] [--retain-wal]
 
 Runs three node agents, loads a database, lets the primary diverge by a few kB, promotes a standby, and measures the bytes
 that the former primary's agent and its child processes write until it streams again. Needs PostgreSQL with pg_rewind.
@@ -23,7 +23,7 @@ fail() {
   exit "${2:-1}"
 }
 
-home=$(cd "$(dirname "$0")/.." && pwd -P)
+home=$(cd "$(dirname "$0")/../.." && pwd -P)
 . "$home/.mvn/jdk.sh"
 declare -A commit=([current]=HEAD [baseline]=f399b9d7) jar written
 megabytes=1024
@@ -74,7 +74,8 @@ select_api_names() {
 start_agent() {
   local directory=$work/nodes/db-$2
   mkdir -p "$directory"
-  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -jar "${jar[$1]}" --server.address=127.0.0.1 --server.port=$((port + 10 + $2)) \
+  "$JAVA_HOME/bin/java" "@$home/deploy/jvm/"{common,agent}.options -jar "${jar[$1]}" \
+    --server.address=127.0.0.1 --server.port=$((port + 10 + $2)) \
     '--holdfast.access.tokens[0].name=benchmark' "--holdfast.access.tokens[0].scopes=$scope" \
     "--holdfast.access.tokens[0].sha256=$(printf benchmark | sha256sum | cut -d' ' -f1)" \
     --holdfast.agent.{cluster=db,node=db-"$2",state-directory="$directory/agent"} \

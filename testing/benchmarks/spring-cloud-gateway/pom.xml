@@ -6,7 +6,7 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>0.2.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>spring-cloud-gateway-peer</artifactId>
   <name>Spring Cloud Gateway baseline</name>

@@ -5,7 +5,7 @@ export LC_NUMERIC=C
 
 usage() {
   cat <<'END'
-Usage: benchmarks/recovery.sh [--no-build] [--jar FILE] [--megabytes N] [--bin-dir DIR] [--pgbackrest FILE]
+Usage: testing/benchmarks/recovery.sh [--no-build] [--jar FILE] [--megabytes N] [--bin-dir DIR] [--pgbackrest FILE]
 
 Runs one node agent and loads pgbench's tables. Takes a full backup and restores it up to an open database, first with
 pgBackRest's defaults and then through the agent's API. Does this for a small and a large database. TMPDIR needs free
@@ -24,7 +24,7 @@ fail() {
   exit "${2:-1}"
 }
 
-home=$(cd "$(dirname "$0")/.." && pwd -P)
+home=$(cd "$(dirname "$0")/../.." && pwd -P)
 . "$home/.mvn/jdk.sh"
 build=yes
 jar=$home/node-agent/target/node-agent.jar
@@ -83,9 +83,8 @@ clean_up() {
 }
 trap clean_up EXIT
 
-# The heap limit, collector and compiler are those of the container image and the systemd unit.
 start_agent() {
-  "$JAVA_HOME/bin/java" -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" \
+  "$JAVA_HOME/bin/java" "@$home/deploy/jvm/"{common,agent}.options -jar "$jar" \
     --server.address=127.0.0.1 --server.port=$agent_port \
     '--holdfast.access.tokens[0].name=benchmark' '--holdfast.access.tokens[0].scopes=node-control' \
     "--holdfast.access.tokens[0].sha256=$(printf benchmark | sha256sum | cut -d' ' -f1)" \

@@ -100,8 +100,10 @@ final class Fleet implements AutoCloseable {
                 "HOLDFAST_STORE_URL", (_, url) -> url.replace(":" + storePort, ":" + proxy.port()));
         environment.put("SPRING_APPLICATION_JSON", JSON.writeValueAsString(settings));
         List<String> command = new ArrayList<>(List.of(Jvm.executable()));
-        command.addAll(Jvm.COMMON_OPTIONS);
-        command.addAll(List.of("-jar", Services.jar(build.home(), service).toString()));
+        command.addAll(Services.jvmOptions(service));
+        // The heap limit of the packages.
+        command.addAll(
+                List.of("-Xmx512m", "-jar", Services.jar(build.home(), service).toString()));
         return new ProcessDefinition(
                 service,
                 url(service).getPort(),

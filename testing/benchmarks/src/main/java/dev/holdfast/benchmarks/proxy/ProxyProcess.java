@@ -237,7 +237,7 @@ public record ProxyProcess(String name, String url, Process process) implements 
 
     static Path springCloudGatewayJar() {
         return Path.of(System.getProperty("holdfast.home", "."))
-                .resolve("benchmarks/spring-cloud-gateway/target/spring-cloud-gateway-peer.jar");
+                .resolve("testing/benchmarks/spring-cloud-gateway/target/spring-cloud-gateway-peer.jar");
     }
 
     private static String lines(List<String> nodes, UnaryOperator<String> line) {

@@ -5,7 +5,7 @@ export LC_NUMERIC=C
 
 usage() {
   cat <<'EOF'
-Usage: benchmarks/startup.sh [--baseline COMMIT] [--current-only] [--no-warm-up] [--seconds N] [--folder DIR]
+Usage: testing/benchmarks/startup.sh [--baseline COMMIT] [--current-only] [--no-warm-up] [--seconds N] [--folder DIR]
 
 Clones HEAD and the baseline, and starts ./quickstart twice in each with default options. Measures the time to "ready:"
 and the total proportional set size (PSS) of its processes. Uncommitted changes are not measured.
@@ -15,7 +15,7 @@ and the total proportional set size (PSS) of its processes. Uncommitted changes 
   --no-warm-up       skip the builds that fill the Maven cache, if both commits were built here before
   --seconds N        how long each start runs after "ready:" and after its last background cache dump, before
                      memory is measured and it is stopped; default 15
-  --folder DIR       where to keep the logs; default benchmarks/target/startup
+  --folder DIR       where to keep the logs; default testing/benchmarks/target/startup
 EOF
 }
 
@@ -24,13 +24,13 @@ fail() {
   exit "${2:-1}"
 }
 
-home=$(cd "$(dirname "$0")/.." && pwd -P)
+home=$(cd "$(dirname "$0")/../.." && pwd -P)
 declare -A commit=([current]=HEAD [baseline]=5628867e) seconds memory peak
 sides=(current baseline)
 warm_up=yes
 run_seconds=15
 start_timeout=1800
-logs=$home/benchmarks/target/startup
+logs=$home/testing/benchmarks/target/startup
 while (($#)); do
   case $1 in
     -h | --help) usage && exit ;;

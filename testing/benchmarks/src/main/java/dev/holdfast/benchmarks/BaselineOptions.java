@@ -10,9 +10,9 @@ public final class BaselineOptions {
     @Option(
             names = "--baseline-cache",
             paramLabel = "FOLDER",
-            defaultValue = "${env:HOLDFAST_BASELINE_CACHE:-${sys:holdfast.home}/benchmarks/target/baseline}",
+            defaultValue = "${env:HOLDFAST_BASELINE_CACHE:-${sys:holdfast.home}/testing/benchmarks/target/baseline}",
             description = "Keeps the builds of earlier commits"
-                    + " (default: HOLDFAST_BASELINE_CACHE, or benchmarks/target/baseline).")
+                    + " (default: HOLDFAST_BASELINE_CACHE, or testing/benchmarks/target/baseline).")
     private Path cache = Path.of("");
 
     @Option(

@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>0.2.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <!-- Not a module of the parent. release/build runs it after the jars have been built. -->
+  <!-- Not a module of the parent. deploy/release/build runs it after the jars have been built. -->
   <artifactId>release</artifactId>
   <packaging>pom</packaging>
   <name>Holdfast release</name>
@@ -16,7 +17,7 @@
 
   <properties>
     <!-- The upgrade tests set these three, to pack the jars of an earlier commit. -->
-    <release.build>${project.basedir}/..</release.build>
+    <release.build>${project.basedir}/../..</release.build>
     <release.version>${project.version}</release.version>
     <release.directory>${project.build.directory}/dist</release.directory>
 
@@ -106,6 +107,12 @@
               <deb>${release.directory}/holdfast-gateway_${release.version}_all.deb</deb>
               <dataSet>
                 <data>
+                  <type>directory</type>
+                  <src>${project.basedir}/../jvm</src>
+                  <includes>common.options,gateway.options</includes>
+                  <mapper><type>perm</type><prefix>/usr/share/holdfast/jvm/gateway</prefix><filemode>644</filemode><dirmode>755</dirmode></mapper>
+                </data>
+                <data>
                   <type>files</type>
                   <paths>
                     <path>${release.build}/gateway-service/target/gateway-service.jar</path>
@@ -116,7 +123,7 @@
                 <data>
                   <type>files</type>
                   <paths>
-                    <path>${project.basedir}/../deploy/systemd/holdfast@gateway.service</path>
+                    <path>${project.basedir}/../systemd/holdfast@gateway.service</path>
                   </paths>
                   <dst>/lib/systemd/system</dst>
                   <mapper><type>perm</type><filemode>644</filemode></mapper>
@@ -124,7 +131,7 @@
                 <data>
                   <type>files</type>
                   <paths>
-                    <path>${project.basedir}/../deploy/systemd/examples/gateway.yaml</path>
+                    <path>${project.basedir}/../systemd/examples/gateway.yaml</path>
                   </paths>
                   <dst>/usr/share/holdfast/examples</dst>
                   <mapper><type>perm</type><filemode>644</filemode></mapper>
@@ -140,6 +147,12 @@
               <deb>${release.directory}/holdfast-control_${release.version}_all.deb</deb>
               <dataSet>
                 <data>
+                  <type>directory</type>
+                  <src>${project.basedir}/../jvm</src>
+                  <includes>common.options,control.options</includes>
+                  <mapper><type>perm</type><prefix>/usr/share/holdfast/jvm/control</prefix><filemode>644</filemode><dirmode>755</dirmode></mapper>
+                </data>
+                <data>
                   <type>files</type>
                   <paths>
                     <path>${release.build}/region-service/target/region-service.jar</path>
@@ -152,7 +165,7 @@
                 <data>
                   <type>files</type>
                   <paths>
-                    <path>${project.basedir}/../deploy/systemd/holdfast@.service</path>
+                    <path>${project.basedir}/../systemd/holdfast@.service</path>
                   </paths>
                   <dst>/lib/systemd/system</dst>
                   <mapper><type>perm</type><filemode>644</filemode></mapper>
@@ -160,7 +173,7 @@
                 <data>
                   <type>files</type>
                   <paths>
-                    <path>${project.basedir}/../deploy/systemd/examples/services.yaml</path>
+                    <path>${project.basedir}/../systemd/examples/services.yaml</path>
                   </paths>
                   <dst>/usr/share/holdfast/examples</dst>
                   <mapper><type>perm</type><filemode>644</filemode></mapper>
@@ -176,6 +189,12 @@
               <deb>${release.directory}/holdfast-agent_${release.version}_all.deb</deb>
               <dataSet>
                 <data>
+                  <type>directory</type>
+                  <src>${project.basedir}/../jvm</src>
+                  <includes>common.options,agent.options</includes>
+                  <mapper><type>perm</type><prefix>/usr/share/holdfast/jvm/agent</prefix><filemode>644</filemode><dirmode>755</dirmode></mapper>
+                </data>
+                <data>
                   <type>files</type>
                   <paths>
                     <path>${release.build}/node-agent/target/node-agent.jar</path>
@@ -186,9 +205,9 @@
                 <data>
                   <type>files</type>
                   <paths>
-                    <path>${project.basedir}/../deploy/systemd/holdfast-node-agent.service</path>
-                    <path>${project.basedir}/../deploy/systemd/holdfast-host-agent.service</path>
-                    <path>${project.basedir}/../deploy/systemd/holdfast-postgresql.service</path>
+                    <path>${project.basedir}/../systemd/holdfast-node-agent.service</path>
+                    <path>${project.basedir}/../systemd/holdfast-host-agent.service</path>
+                    <path>${project.basedir}/../systemd/holdfast-postgresql.service</path>
                   </paths>
                   <dst>/lib/systemd/system</dst>
                   <mapper><type>perm</type><filemode>644</filemode></mapper>
@@ -196,9 +215,9 @@
                 <data>
                   <type>files</type>
                   <paths>
-                    <path>${project.basedir}/../deploy/systemd/examples/node-agent.yaml</path>
-                    <path>${project.basedir}/../deploy/systemd/examples/host-agent.yaml</path>
-                    <path>${project.basedir}/../deploy/systemd/examples/postgresql.env</path>
+                    <path>${project.basedir}/../systemd/examples/node-agent.yaml</path>
+                    <path>${project.basedir}/../systemd/examples/host-agent.yaml</path>
+                    <path>${project.basedir}/../systemd/examples/postgresql.env</path>
                   </paths>
                   <dst>/usr/share/holdfast/examples</dst>
                   <mapper><type>perm</type><filemode>644</filemode></mapper>

@@ -44,10 +44,10 @@ ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "d
 # The chart's controller, which is idle most of the time.
 FROM jre AS kubernetes-controller
 COPY --from=build /layers/controller/ ./
+COPY deploy/jvm/common.options ./
 LABEL org.opencontainers.image.title="Holdfast kubernetes-controller"
 USER 10001:10001
-ENTRYPOINT ["java", "-Xms16m", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", \
-  "-Dsun.net.inetaddr.ttl=2", "-Dsun.net.inetaddr.negative.ttl=1", "-jar", "kubernetes-controller.jar"]
+ENTRYPOINT ["java", "@common.options", "-Xms16m", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-jar", "kubernetes-controller.jar"]
 
 # node-agent with PostgreSQL and pgBackRest. The bundled store and the generation of secrets use this image too.
 FROM ${POSTGRES_IMAGE} AS node-agent
@@ -64,6 +64,7 @@ ENV PATH=/opt/java/openjdk/bin:$PATH \
 WORKDIR /opt/holdfast
 COPY --from=build /layers/node-agent/dependencies/ ./
 COPY --from=build /layers/node-agent/snapshot-dependencies/ /layers/node-agent/application/ ./
+COPY deploy/jvm jvm/
 COPY deploy/images/holdfast-java /usr/local/bin/
 RUN holdfast-java --train
 COPY deploy/generate-certificate deploy/generate-secrets deploy/images/holdfast-postgres \
@@ -84,6 +85,7 @@ ARG SERVICE=gateway-service
 ENV HOLDFAST_COMPONENT=${SERVICE}
 COPY --from=build /layers/${SERVICE}/dependencies/ ./
 COPY --from=build /layers/${SERVICE}/snapshot-dependencies/ /layers/${SERVICE}/application/ ./
+COPY deploy/jvm jvm/
 COPY deploy/images/holdfast-java /usr/local/bin/
 RUN holdfast-java --train
 LABEL org.opencontainers.image.title="Holdfast ${SERVICE}"
