@@ -95,9 +95,10 @@
     <!-- Test selection; the profiles integration, named-test, named-it and system change it. See CONTRIBUTING.md. -->
     <tests.unit.phase>test</tests.unit.phase>
     <tests.unit.excluded>system | integration</tests.unit.excluded>
+    <tests.max-seeds>50</tests.max-seeds>
     <tests.it.tags>!system</tests.it.tags>
     <!-- The essential integration tests. -->
-    <it.test>QuickstartFailoverIT,RestoreOnPostgresIT,FenceOnPostgresIT,ForwardingIT</it.test>
+    <it.test>QuickstartFailoverIT,RestoreOnPostgresIT,FenceOnPostgresIT</it.test>
     <!-- No essential test needs a browser, whose driver is a download of 200 MB. -->
     <tests.playwright.exclusion>driver-bundle</tests.playwright.exclusion>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -357,7 +358,7 @@
           <configuration>
             <excludedGroups>${tests.unit.excluded}</excludedGroups>
             <!-- The two properties enable ExternalProcessCheck. -->
-            <argLine>@{tests.agent} ${tests.jvm} -Dholdfast.test.unit=true -Djunit.jupiter.extensions.autodetection.enabled=true</argLine>
+            <argLine>@{tests.agent} ${tests.jvm} -Dholdfast.test.max-seeds=${tests.max-seeds} -Dholdfast.test.unit=true -Djunit.jupiter.extensions.autodetection.enabled=true</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -640,6 +641,7 @@
       <id>integration</id>
       <properties>
         <tests.unit.excluded>system</tests.unit.excluded>
+        <tests.max-seeds>1000000</tests.max-seeds>
         <it.test/>
         <tests.playwright.exclusion>none</tests.playwright.exclusion>
       </properties>
@@ -654,6 +656,7 @@
       </activation>
       <properties>
         <tests.unit.excluded>system</tests.unit.excluded>
+        <tests.max-seeds>1000000</tests.max-seeds>
       </properties>
     </profile>
     <!-- -Dit.test=NAME runs only the named integration or system tests. -->

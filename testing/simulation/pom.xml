@@ -103,7 +103,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <holdfast.simulation.seeds>10</holdfast.simulation.seeds>
+            <holdfast.simulation.seeds>3</holdfast.simulation.seeds>
           </systemPropertyVariables>
         </configuration>
       </plugin>

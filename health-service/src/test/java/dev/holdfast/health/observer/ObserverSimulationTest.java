@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates the whole path from checks to verdicts, with three observers on one store. */
+@Tag("integration")
 class ObserverSimulationTest {
 
     private static final Duration BOUND = HealthCheck.DEFAULT

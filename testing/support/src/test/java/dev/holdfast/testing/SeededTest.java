@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 /**
  * Tests a property by running a method once for each seed from 1 to {@link #seeds}. The method's only parameter is a
  * {@link Generator}. All runs share the instance of the test class. A failure names its seed, and
- * {@code -Dholdfast.test.seed=SEED} runs only that one.
+ * {@code -Dholdfast.test.seed=SEED} runs only that one. A plain {@code verify} stops after the first 50.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -33,6 +33,7 @@ public @interface SeededTest {
     final class Runner implements InvocationInterceptor, ParameterResolver {
 
         private static final String PROPERTY = "holdfast.test.seed";
+        private static final String LIMIT = "holdfast.test.max-seeds";
 
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -54,8 +55,9 @@ public @interface SeededTest {
             Method method = call.getExecutable();
             method.setAccessible(true);
             Optional<Long> only = context.getConfigurationParameter(PROPERTY, Long::valueOf);
-            long last =
-                    only.orElse((long) method.getAnnotation(SeededTest.class).seeds());
+            long limit = context.getConfigurationParameter(LIMIT, Long::valueOf).orElse(Long.MAX_VALUE);
+            long last = only.orElse(
+                    Math.min(limit, method.getAnnotation(SeededTest.class).seeds()));
             for (long seed = only.orElse(1L); seed <= last; seed++) {
                 try {
                     method.invoke(context.getRequiredTestInstance(), new Generator(seed));

@@ -31,6 +31,7 @@ class SeededTestTest {
                         LauncherDiscoveryRequestBuilder.request()
                                 .selectors(selectClass(FalseProperty.class))
                                 .configurationParameter(ENABLED, "true")
+                                .configurationParameter("holdfast.test.max-seeds", "1000")
                                 .configurationParameters(configuration)
                                 .build(),
                         listener);

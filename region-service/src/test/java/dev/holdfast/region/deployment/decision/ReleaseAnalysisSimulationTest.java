@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crosses each strategy with each defect and request rate, with default settings. The first release has 1% errors. */
+@Tag("integration")
 class ReleaseAnalysisSimulationTest {
 
     private static final RegionId EU = new RegionId("eu");
