@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("sampled")
 class ManualChangesSimulationTest {
 
-    private static final long SEEDS = Math.min(Long.getLong("holdfast.simulation.seeds", 100), 100);
+    /** Fewer than ten seeds do not reach every outcome that the tests require. */
+    private static final long SEEDS = Math.clamp(Long.getLong("holdfast.simulation.seeds", 100), 10, 100);
 
     private static final SimulationOptions QUORUM = new SimulationOptions(
             FailoverSafetyRules.DEFAULT,
