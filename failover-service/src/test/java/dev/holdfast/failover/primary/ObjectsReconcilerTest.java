@@ -7,7 +7,6 @@ import dev.holdfast.api.agent.ObjectsApi;
 import dev.holdfast.api.agent.ObjectsRequest;
 import dev.holdfast.api.agent.ObjectsResponse;
 import dev.holdfast.api.json.StoredFormat;
-import dev.holdfast.failover.backup.RecoveryApiTestBase;
 import dev.holdfast.failover.objects.ObjectsReconciler;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -39,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.web.client.ResourceAccessException;
 
-class ObjectsReconcilerTest extends RecoveryApiTestBase {
+class ObjectsReconcilerTest extends ClusterApiTestBase {
 
     private static final List<String> HBA = List.of("host all all all scram-sha-256");
     private static final RoleSpec SHOP = RoleSpec.DEFAULT.withPassword(Optional.of(Secret.of("secret-file:shop")));

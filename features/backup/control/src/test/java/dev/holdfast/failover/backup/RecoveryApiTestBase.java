@@ -5,14 +5,10 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.failover.primary.FailoverApiTestBase;
+import dev.holdfast.failover.primary.ClusterApiTestBase;
 import dev.holdfast.failover.primary.FakeAgent;
-import dev.holdfast.failover.primary.FakeClusters;
 import dev.holdfast.model.backup.BackupSettings;
-import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.TestControllers;
@@ -25,16 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
 import org.springframework.test.web.servlet.ResultActions;
 
 /** Base class for tests of backups and restores. Their controllers run only when the test steps them. */
-public abstract class RecoveryApiTestBase extends FailoverApiTestBase {
+public abstract class RecoveryApiTestBase extends ClusterApiTestBase {
 
     public static final BackupSettings BACKUPS = HoldfastJson.jsonMapper().readValue("""
             {"repository": {"directory": "/backups", "encryptionKey": "SECRET-0123456789"}}""", BackupSettings.class);
-
-    private Duration skippedTime = Duration.ZERO;
 
     public Controller<?> operations() {
         return TestControllers.named(controllers, "operations");
@@ -49,44 +42,14 @@ public abstract class RecoveryApiTestBase extends FailoverApiTestBase {
         return TestControllers.named(controllers, "backup-schedules");
     }
 
-    /** Other test classes share the clock. */
-    @AfterEach
-    public void restoreClock() {
-        CLUSTERS.advanceClock(skippedTime.negated());
-    }
-
-    public void skipTime(Duration time) {
-        skippedTime = skippedTime.plus(time);
-        CLUSTERS.advanceClock(time);
-    }
-
     /** Declares backups, and waits until every server archives. The primary is a. */
     public void startWithBackups(BackupSettings settings) {
         CLUSTERS.declareBackups(db, Optional.of(settings), PostgresClusterSpec.Bootstrap.INITDB);
         reconcileUntil(() -> CLUSTERS.isFullyRecovered(db) && agents().stream().allMatch(FakeAgent::isArchiving));
     }
 
-    public FakeAgent agent(String letter) {
-        return CLUSTERS.agent(db, letter);
-    }
-
-    public List<FakeAgent> agents() {
-        return FakeClusters.nodes(db).stream().map(CLUSTERS::agent).toList();
-    }
-
     public FakeBackupAgent.Repository repository() {
         return FakeBackupAgent.of(agent("a")).repository;
-    }
-
-    public NodeId primary() {
-        return CLUSTERS.primary(db).record().primaryState().primary();
-    }
-
-    /** Crashes a, and waits until another node has replaced it, without advancing any operation. */
-    public void failOver() {
-        agent("a").crash();
-        CLUSTERS.setVerdict(db, agent("a").node, HealthStatus.UNHEALTHY);
-        reconcileUntil(() -> !primary().equals(agent("a").node) && CLUSTERS.phase(db) == FailoverPhase.STEADY);
     }
 
     /** Steps the operations and the failover controller. */
@@ -144,13 +107,5 @@ public abstract class RecoveryApiTestBase extends FailoverApiTestBase {
 
     public ResultActions read(String path) throws Exception {
         return mvc.perform(withScope("read", get(path)));
-    }
-
-    /** Returns the names of the cluster's events that match the pattern, oldest first. */
-    public List<String> events(String pattern) {
-        return CLUSTERS.events(db).stream()
-                .map(event -> event.entry().typeName())
-                .filter(name -> name.matches(pattern))
-                .toList();
     }
 }
