@@ -70,7 +70,7 @@ class MovedReportsController {
 
     private static ResponseEntity<byte[]> relay(ClientHttpResponse response) throws IOException {
         HttpHeaders headers = response.getHeaders();
-        if (String.valueOf(headers.getFirst(Version.HEADER)).startsWith("0.1.")) {
+        if (Version.isFirstRelease(headers.getFirst(Version.HEADER))) {
             throw new ResourceAccessException("a replica has version 0.1");
         }
         if (response.getStatusCode().is5xxServerError()) {

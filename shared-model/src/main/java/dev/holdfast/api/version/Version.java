@@ -37,6 +37,11 @@ public record Version(String value) {
         return Arrays.compare(numbers(), other.numbers()) >= 0;
     }
 
+    /** Returns whether the value of a {@link #HEADER} names a release of version 0.1. Delete this method in 0.3. */
+    public static boolean isFirstRelease(@Nullable String header) {
+        return header != null && header.startsWith("0.1.");
+    }
+
     private int[] numbers() {
         return Arrays.stream(value.split("[-+.]", 4))
                 .limit(3)

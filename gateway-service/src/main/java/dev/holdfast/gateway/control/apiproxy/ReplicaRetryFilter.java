@@ -85,9 +85,7 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
     /** A health-service of version 0.1 does not have the reports of availability. Delete this method in 0.3. */
     private Mono<Void> fallBackToFailoverService(ServerWebExchange exchange, GatewayFilterChain chain) {
         ServerHttpResponse response = exchange.getResponse();
-        boolean isOlder =
-                String.valueOf(response.getHeaders().getFirst(Version.HEADER)).startsWith("0.1.");
-        if (!isOlder
+        if (!Version.isFirstRelease(response.getHeaders().getFirst(Version.HEADER))
                 || !UpstreamService.wasServedByFailoverService(
                         exchange.getRequest().getPath().value())) {
             return Mono.empty();

@@ -13,21 +13,25 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * Reads and writes the JSON documents of resources. Each of the {@link CoreResources} has the table that version 0.1
- * uses, and which is named after its kind. All other kinds share one table.
+ * uses. All other kinds share one table.
  */
 enum ResourceTable {
-    RESOURCE("SELECT key, document, version FROM resource WHERE kind = :kind", """
+    RESOURCE(
+            "DELETE FROM resource WHERE kind = :kind AND key = ANY(:keys)",
+            "SELECT key, document, version FROM resource WHERE kind = :kind",
+            """
             INSERT INTO resource (kind, key, cluster_id, region_id, parent_kind, parent_key, document, version)
-            SELECT * FROM %s""", """
+            SELECT * FROM %s""",
+            """
             ON CONFLICT (kind, key) DO UPDATE SET cluster_id = excluded.cluster_id, region_id = excluded.region_id,
                 parent_kind = excluded.parent_kind, parent_key = excluded.parent_key, document = excluded.document,
                 version = excluded.version"""),
-    CLUSTER_SPARES("""
+    CLUSTER_SPARES("DELETE FROM cluster_spares WHERE cluster_id = ANY(:keys)", """
             SELECT cluster_id, jsonb_build_object('cluster', cluster_id, 'epoch', epoch, 'active', active,
                 'shortfall', shortfall, 'failing', failing, 'paused', paused, 'pendingWork', pending_work,
                 'version', version) - CASE WHEN paused IS NULL THEN 'paused' ELSE '' END, version
@@ -39,16 +43,19 @@ enum ResourceTable {
                 shortfall = excluded.shortfall, failing = excluded.failing, paused = excluded.paused,
                 pending_work = excluded.pending_work, version = excluded.version"""),
     CACHE_PURGE(
+            "DELETE FROM cache_purge WHERE cluster_id = ANY(:keys)",
             "SELECT cluster_id, jsonb_build_object('cluster', cluster_id, 'version', revision), revision FROM cache_purge",
             "INSERT INTO cache_purge (cluster_id, revision) SELECT key, version FROM %s",
             "ON CONFLICT (cluster_id) DO UPDATE SET revision = excluded.revision"),
     FAILOVER_PAUSE(
+            "DELETE FROM failover_pause",
             """
             SELECT 'global' COLLATE "C", jsonb_build_object('pause', pause, 'version', version), version
             FROM failover_pause""",
             "INSERT INTO failover_pause (pause, version) SELECT document -> 'pause', version FROM %s",
             "ON CONFLICT (singleton) DO UPDATE SET pause = excluded.pause, version = excluded.version"),
     ROUTING_CONTROL(
+            "DELETE FROM routing_control WHERE id = ANY(:keys)",
             "SELECT id, control, version FROM routing_control",
             """
             INSERT INTO routing_control (id, region_id, cluster_id, control, version)
@@ -63,21 +70,26 @@ enum ResourceTable {
     /** A stored document, which is encrypted if it is in the shared table and the store has a key. */
     record Document(String key, String json, Revision version) {}
 
+    private static final Map<String, ResourceTable> BY_KIND = Map.of(
+            CoreResources.SPARES.kind(), CLUSTER_SPARES,
+            CoreResources.CACHE_PURGE.kind(), CACHE_PURGE,
+            CoreResources.PAUSE.kind(), FAILOVER_PAUSE,
+            CoreResources.ROUTING_CONTROL.kind(), ROUTING_CONTROL);
+
+    private final String delete;
     private final String select;
     private final String insert;
-    private final String onConflict;
+    private final String upsert;
 
-    ResourceTable(String select, String insert, String onConflict) {
+    ResourceTable(String delete, String select, String insert, String onConflict) {
+        this.delete = delete;
         this.select = "SELECT * FROM (" + select + ") AS stored (key, document, version) WHERE ";
-        this.insert = insert;
-        this.onConflict = onConflict;
+        this.insert = insert.formatted(GIVEN);
+        this.upsert = this.insert + " " + onConflict;
     }
 
     static ResourceTable of(String kind) {
-        return Stream.of(values())
-                .filter(table -> table.name().equalsIgnoreCase(kind))
-                .findFirst()
-                .orElse(RESOURCE);
+        return BY_KIND.getOrDefault(kind, RESOURCE);
     }
 
     List<Document> find(JdbcClient jdbc, String kind, List<String> keys) {
@@ -105,7 +117,7 @@ enum ResourceTable {
      */
     void write(JdbcClient jdbc, Collection<StoredResource> rows, ColumnCipher cipher, boolean replace) {
         UnaryOperator<String> encrypt = this == RESOURCE ? cipher::encrypt : json -> json;
-        jdbc.sql(insert.formatted(GIVEN) + (replace ? " " + onConflict : ""))
+        jdbc.sql(replace ? upsert : insert)
                 .param("kind", column(rows, row -> row.id().kind()))
                 .param("key", column(rows, row -> row.id().key()))
                 .param(
@@ -129,14 +141,12 @@ enum ResourceTable {
                 .update();
     }
 
-    /** The other core resources are deleted only with their owners. */
     static void delete(JdbcClient jdbc, Collection<ResourceType.Id> ids) {
-        if (ids.stream().anyMatch(id -> of(id.kind()) == FAILOVER_PAUSE)) {
-            jdbc.sql("DELETE FROM failover_pause").update();
-        }
-        jdbc.sql("DELETE FROM resource WHERE (kind, key) IN (SELECT * FROM unnest(:kinds, :keys))")
-                .param("kinds", column(ids, ResourceType.Id::kind))
-                .param("keys", column(ids, ResourceType.Id::key))
-                .update();
+        ids.stream()
+                .collect(Collectors.groupingBy(ResourceType.Id::kind))
+                .forEach((kind, ofKind) -> jdbc.sql(of(kind).delete)
+                        .param("kind", kind)
+                        .param("keys", column(ofKind, ResourceType.Id::key))
+                        .update());
     }
 }

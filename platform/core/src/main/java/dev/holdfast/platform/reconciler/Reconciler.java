@@ -21,7 +21,10 @@ public interface Reconciler<K> {
     /** Returns the name, concurrency and timing of the controller that runs this reconciler. */
     ControllerOptions options();
 
-    /** Subscribes the controller to the changes that it must not wait for. Called once, before the controller starts. */
+    /**
+     * Subscribes the controller to the changes that it must not wait for. Called once, before the controller starts, and
+     * only in a service that has a {@link ClusterStateReplica} bean.
+     */
     default void watch(Controller<K> controller, ClusterStateReplica replica) {}
 
     /**

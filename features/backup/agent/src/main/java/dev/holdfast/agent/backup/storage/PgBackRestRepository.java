@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -46,13 +45,12 @@ final class PgBackRestRepository implements Repository {
     private static final Pattern MANIFEST = Pattern.compile("backup\\.manifest(\\.copy)?");
     private static final Pattern ARCHIVE_ID = Pattern.compile("[0-9.]+-\\d+");
     private static final Pattern WAL_DIRECTORY = Pattern.compile("[0-9A-F]{16}");
-    private static final Pattern DAMAGED_CONTENT = Pattern.compile("(Format|Checksum|Crypto)Error");
 
     /** The status codes of {@code info} for a stanza that works, does not exist, or has no backup. */
     private static final Set<Integer> READABLE = Set.of(0, 1, 2, 3);
 
     /** Ends a listing that hangs on a network file system. S3 needs one request for every 256 segments. */
-    private static final Duration LISTING_TIMEOUT = Duration.ofHours(6);
+    static final Duration LISTING_TIMEOUT = Duration.ofHours(6);
 
     /** With asynchronous archiving, a segment counts as missing this long after a later one was uploaded. */
     private static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(30);
@@ -68,8 +66,6 @@ final class PgBackRestRepository implements Repository {
 
     private static final Pattern OWNER = Pattern.compile(OWNER_PREFIX + "[a-z0-9-]+");
 
-    private static final String INVALID_OPTION = "[031]";
-
     private static final int LABEL_ATTEMPTS = 3;
 
     private final String executable;
@@ -77,6 +73,7 @@ final class PgBackRestRepository implements Repository {
     private final EngineSettings settings;
     private final PgBackRestCommand pgbackrest;
     private final PgBackRestFiles stanzaFiles;
+    private final PgBackRestVerifier verifier;
     private final FileCache<Timeline> histories;
     private final FileCache<String> manifests;
     private final Poller poller;
@@ -96,6 +93,7 @@ final class PgBackRestRepository implements Repository {
         this.settings = settings;
         this.pgbackrest = new PgBackRestCommand(executable, location, settings, binaries);
         this.stanzaFiles = new PgBackRestFiles(pgbackrest, location);
+        this.verifier = new PgBackRestVerifier(pgbackrest);
         this.histories = histories;
         this.manifests = manifests;
         this.poller = poller;
@@ -208,7 +206,7 @@ final class PgBackRestRepository implements Repository {
             Optional<String> version = inventory.manifestVersion(backup);
             if (version.isPresent()) {
                 try {
-                    manifests.get(location + " " + version.get(), () -> loadManifest(backup));
+                    manifests.get(location + " " + version.get(), () -> verifier.loadManifest(backup));
                 } catch (PostgresException e) {
                     log.warn("Cannot load the manifest of backup {}: {}", backup.label(), e.getMessage());
                     inventory.addManifestFailure(backup, e);
@@ -224,34 +222,6 @@ final class PgBackRestRepository implements Repository {
         return assessed.stream()
                 .filter(backup -> remaining.contains(backup.label()))
                 .toList();
-    }
-
-    /**
-     * Has pgBackRest load the manifest or its copy, and compare its checksum. {@code info} exits with 0 if it cannot.
-     *
-     * @return the line with the databases that the manifest lists
-     * @throws DamagedBackupException if the content is invalid
-     * @throws PostgresException if it cannot be loaded for another reason
-     */
-    private String loadManifest(Backup backup) throws IOException, PostgresException, InterruptedException {
-        List<String> lines = new ArrayList<>();
-        pgbackrest.run(
-                List.of(),
-                List.of("info", "--set=" + backup.label(), "--log-level-console=error"),
-                LISTING_TIMEOUT,
-                line -> lines.add(line.strip()));
-        Optional<String> databases =
-                lines.stream().filter(line -> line.startsWith("database list:")).findFirst();
-        if (databases.isPresent()) {
-            return databases.get();
-        }
-        String output = String.join(" ", lines);
-        if (output.contains("unable to load backup manifest")
-                && DAMAGED_CONTENT.matcher(output).find()) {
-            throw new DamagedBackupException(
-                    backup.label(), List.of(backup.label()), "neither its backup.manifest nor the copy is valid");
-        }
-        throw pgbackrest.failure("info", output);
     }
 
     private List<String> listedLabels() throws IOException, PostgresException, InterruptedException {
@@ -431,9 +401,9 @@ final class PgBackRestRepository implements Repository {
             pgbackrest.transfer(List.of(), arguments, "Copying files from backup " + backup.label(), progress);
         } catch (PostgresException e) {
             progress.report("Looking for damaged files");
-            loadManifest(backup);
+            verifier.loadManifest(backup);
             // A restore that cannot decompress a file does not name it.
-            DamagedBackupException damage = verify(backup).damage().orElseThrow(() -> e);
+            DamagedBackupException damage = verifier.verify(backup).damage().orElseThrow(() -> e);
             damage.initCause(e);
             throw damage;
         }
@@ -441,46 +411,7 @@ final class PgBackRestRepository implements Repository {
 
     @Override
     public void verifyFiles(Backup backup) throws IOException, PostgresException, InterruptedException {
-        loadManifest(backup);
-        if (verify(backup).isValid()) {
-            return;
-        }
-        // An interrupted download can look like damage, so one result is not enough.
-        PgBackRestVerification repeated = verify(backup);
-        if (repeated.damage().isPresent()) {
-            throw repeated.damage().get();
-        }
-        if (!repeated.isValid()) {
-            throw pgbackrest.failure(
-                    "verify",
-                    "it did not check backup " + backup.label()
-                            + repeated.readError().map(": "::concat).orElse(""));
-        }
-    }
-
-    private PgBackRestVerification verify(Backup backup) throws IOException, PostgresException, InterruptedException {
-        PgBackRestVerification result = new PgBackRestVerification(backup);
-        // pgBackRest 2.55.1 waits 15 s before its second retry of each file, which takes hours for an unreadable
-        // backup.
-        List<String> arguments = List.of(
-                "verify",
-                "--job-retry=1",
-                "--output=text",
-                "--verbose",
-                "--process-max=" + pgbackrest.processes(),
-                "--log-level-console=detail");
-        try {
-            List<String> oneBackup = Stream.concat(arguments.stream(), Stream.of("--set=" + backup.label()))
-                    .toList();
-            pgbackrest.run(List.of("nice"), oneBackup, UNLIMITED, result::add);
-        } catch (PostgresException e) {
-            if (!String.valueOf(e.getMessage()).contains(INVALID_OPTION)) {
-                throw e;
-            }
-            // Older releases can only read the whole stanza.
-            pgbackrest.run(List.of("nice"), arguments, UNLIMITED, result::add);
-        }
-        return result;
+        verifier.verifyFiles(backup);
     }
 
     @Override
