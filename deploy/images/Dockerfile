@@ -5,12 +5,14 @@ ARG JRE_IMAGE=eclipse-temurin:25.0.3_9-jre-noble
 ARG POSTGRES_IMAGE=postgres:18.6-trixie
 
 # The jars are portable, so these two stages need no emulation. The classic builder does not set BUILDPLATFORM.
-# Selects Maven's input, so that other changes do not invalidate the cached build.
+# Selects Maven's input, so that other changes do not invalidate the cached build. The context of
+# `deploy/build-images --no-compile` has the jars instead.
 FROM --platform=${BUILDPLATFORM:-linux} ${JDK_IMAGE} AS sources
 WORKDIR /context
 COPY . ./
-RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main features \
-    docs/openapi.yaml docs/runbooks docs/getting-started docs/guides docs/concepts docs/reference /source
+RUN mkdir /source && if [ ! -e mvnw ]; then cp -a . /source; else \
+    cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main features \
+    docs/openapi.yaml docs/runbooks docs/getting-started docs/guides docs/concepts docs/reference /source; fi
 
 FROM --platform=${BUILDPLATFORM:-linux} ${JDK_IMAGE} AS build
 COPY deploy/images/prepare-base /usr/local/sbin/
@@ -19,7 +21,7 @@ WORKDIR /source
 COPY --from=sources /source ./
 RUN set -e; \
     modules="gateway-service health-service failover-service region-service node-agent"; \
-    ./mvnw -B -ntp -q -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),kubernetes-controller" -am package; \
+    [ ! -e mvnw ] || ./mvnw -B -ntp -q -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),kubernetes-controller" -am package; \
     for module in $modules; do \
       java -Djarmode=tools -jar "$module/target/$module.jar" extract --layers \
         --application-filename application.jar --destination "/layers/$module"; \

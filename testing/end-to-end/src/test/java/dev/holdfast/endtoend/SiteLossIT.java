@@ -29,8 +29,11 @@ class SiteLossIT {
     }
 
     @Test
-    void namesTheProcessesOfALostSite(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+    void resumesWritesWhenASiteIsKilledAndNamesTheProcessesOfALostSite(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
+            assertSurvives(installation, SiteLoss.KILL);
+
             ControlApi control = installation.control(installation.sites().getFirst());
             installation.partition(installation.sites().getLast());
 
@@ -51,21 +54,23 @@ class SiteLossIT {
     }
 
     @Test
-    void resumesWritesWithoutLossWhenTheSiteIsKilledOrPartitioned(
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+    void resumesWritesWithoutLossWhenTheSiteIsPartitioned(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws Exception {
         try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
-            for (SiteLoss loss : SiteLoss.values()) {
-                SiteLoss.Result result = loss.run(installation, installation.colocatePrimariesWithController());
-
-                System.out.println(loss + ": " + result);
-                System.out.println("HTTP: " + result.traffic().http());
-                assertThat(result.roles()).containsExactly("store", "database", "controller");
-                assertThat(result.stuck()).isEmpty();
-                assertThat(result.minorityChanges()).isEmpty();
-                assertThat(result.traffic().lostRows()).isEmpty();
-                assertThat(result.traffic().lostRevisions()).isEmpty();
-                assertThat(result.traffic().splitBrain()).isEmpty();
-            }
+            assertSurvives(installation, SiteLoss.PARTITION);
         }
+    }
+
+    private static void assertSurvives(ThreeSites installation, SiteLoss loss) throws Exception {
+        SiteLoss.Result result = loss.run(installation, installation.colocatePrimariesWithController());
+
+        System.out.println(loss + ": " + result);
+        System.out.println("HTTP: " + result.traffic().http());
+        assertThat(result.roles()).containsExactly("store", "database", "controller");
+        assertThat(result.stuck()).isEmpty();
+        assertThat(result.minorityChanges()).isEmpty();
+        assertThat(result.traffic().lostRows()).isEmpty();
+        assertThat(result.traffic().lostRevisions()).isEmpty();
+        assertThat(result.traffic().splitBrain()).isEmpty();
     }
 }
