@@ -56,14 +56,17 @@ public final class PemSocketFactory extends SSLSocketFactory {
     }
 
     /**
-     * Parses a certificate chain, its private key and the trusted certificates, each in PEM format.
+     * Parses a certificate chain, its private key and the trusted certificates, each in PEM format. A repeated
+     * certificate counts once: an agent joins its two files, which may be the same one.
      *
      * @throws IllegalStateException if a text has no valid content of its kind
      */
     public static SslBundle bundle(String chain, String key, String authorities) {
         return SslBundle.of(new PemSslStoreBundle(
                 PemSslStore.of(
-                        PemContent.of(chain).getCertificates(),
+                        PemContent.of(chain).getCertificates().stream()
+                                .distinct()
+                                .toList(),
                         PemContent.of(key).getPrivateKey()),
                 PemSslStore.of(PemContent.of(authorities).getCertificates(), null)));
     }
