@@ -73,7 +73,11 @@ public final class PostgresClient implements AutoCloseable {
     /** SQLSTATE classes: connection exception, invalid authorization, insufficient resources, operator intervention. */
     private static final List<String> UNRELATED_TO_SETTINGS = List.of("08", "28", "53", "57");
 
-    private static final int MAX_IDLE_CONNECTIONS = 2;
+    /**
+     * The report streams query at the same time, and a node of the store has one for each of typically three replicas of
+     * failover-service. With fewer connections, logins take half of the agent's CPU time.
+     */
+    private static final int MAX_IDLE_CONNECTIONS = 4;
 
     /** The timeout for validating a pooled connection. */
     private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(1);
