@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cli.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,43 @@ class DoctorCommandTest {
                         "Next: Resume it.",
                         "Blocked.",
                         "WARNING   plan p");
+    }
+
+    @Test
+    void namesEachSinglePointOfFailure() {
+        String processes = Stream.of(
+                        "gateway-service a",
+                        "gateway-service b",
+                        "failover-service a",
+                        "failover-service a",
+                        "health-service a",
+                        "health-service b",
+                        "region-service a",
+                        "region-service b")
+                .map(process -> "{'component': '%s', 'id': '%s-%s', 'state': 'RUNNING'}"
+                        .formatted(process.split(" ")[0], process.split(" ")[1], UUID.randomUUID()))
+                .collect(Collectors.joining(",", "{'processes': [", "]}"));
+        cli.on("GET /status", "{}")
+                .on("GET /risks", "{}")
+                .on("GET /processes", processes)
+                .on("GET /store", "{'managed': false}");
+
+        assertThat(cli.run("doctor").assertExit(ExitCode.OK).out())
+                .containsSubsequence(
+                        "WARNING   failover-service: Single point of failure: it runs on one machine",
+                        "WARNING   health-service: Single point of failure: it runs on two machines",
+                        "NOTE      store: Single point of failure")
+                .doesNotContain("gateway-service", "region-service");
+    }
+
+    @Test
+    void omitsWhatATeamCannotRead() {
+        cli.on("GET /status", "{}")
+                .on("GET /risks", "{}")
+                .on("GET /processes", 403, "{}")
+                .on("GET /store", 403, "{}");
+
+        assertThat(cli.run("doctor").assertExit(ExitCode.OK).out()).contains("No risks found.");
     }
 
     @Test

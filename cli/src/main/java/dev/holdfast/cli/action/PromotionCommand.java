@@ -2,9 +2,12 @@ package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.exit.ExitCode;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.Session;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,6 +35,12 @@ abstract class PromotionCommand extends StartCommand {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason, recorded in the journal.")
     private @Nullable String reason;
 
+    @Option(
+            names = "--from",
+            paramLabel = "NODE",
+            description = "Proceed only if this node is the primary. Otherwise, change nothing and exit with 0.")
+    private @Nullable String source;
+
     PromotionCommand(Session session) {
         super(session);
     }
@@ -47,6 +56,25 @@ abstract class PromotionCommand extends StartCommand {
     /** Returns "the store", or a text such as "cluster db". */
     final String owner() {
         return store ? "the store" : "cluster " + cluster;
+    }
+
+    /** Pins the epoch, so that a primary that has changed in the meantime is not replaced. */
+    @Override
+    final Optional<String> findReasonToSkip() {
+        if (source == null) {
+            return Optional.empty();
+        }
+        ApiPath clusterPath = pathOf("primary");
+        JsonNode current = session.api().get(store ? ApiPath.of("store") : clusterPath);
+        if (!current.hasNonNull("primary")) {
+            throw new CommandException(ExitCode.REJECTED, owner() + " has no primary that Holdfast manages");
+        }
+        if (!Json.text(current, "primary").equals(source)) {
+            return Optional.of(
+                    "The primary of " + owner() + " is " + Json.text(current, "primary") + "; nothing to do.");
+        }
+        epoch = Objects.requireNonNullElse(epoch, current.path("epoch").asLong());
+        return Optional.empty();
     }
 
     @Override

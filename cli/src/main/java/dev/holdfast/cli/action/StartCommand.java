@@ -8,6 +8,7 @@ import dev.holdfast.cli.output.Terminal;
 import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.DryRunOption;
 import dev.holdfast.cli.session.Session;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -44,6 +45,11 @@ abstract class StartCommand implements Runnable {
     /** Returns what the command does, such as "a backup of cluster db". */
     abstract String subject();
 
+    /** Returns why there is nothing to do, if the command would find its goal already reached. */
+    Optional<String> findReasonToSkip() {
+        return Optional.empty();
+    }
+
     /** Sends the request, by default as a POST, and returns the response. */
     JsonNode send(ObjectNode body, boolean dryRun) {
         return session.api().post(path(), body, dryRun);
@@ -77,6 +83,11 @@ abstract class StartCommand implements Runnable {
 
     @Override
     public final void run() {
+        Optional<String> skipped = findReasonToSkip();
+        if (skipped.isPresent()) {
+            session.terminal().note(skipped.get());
+            return;
+        }
         ObjectNode body = body();
         body.valueStream()
                 .filter(JsonNode::isObject)

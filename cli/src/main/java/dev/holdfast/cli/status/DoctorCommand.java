@@ -34,8 +34,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Lists all current risks, and optionally writes a support bundle. */
 @Command(
         name = "doctor",
-        description = "List all current risks with their causes and next steps, the worst first. Exits with 7 if one is"
-                + " critical, or something could not be checked.")
+        description =
+                "List all current risks and single points of failure with their next steps, the worst first. Exits"
+                        + " with 7 if one is critical, or something could not be checked.")
 public final class DoctorCommand implements Callable<Integer> {
 
     /** Longer than failover-service waits for agents that do not respond. */
@@ -68,6 +69,7 @@ public final class DoctorCommand implements Callable<Integer> {
         ObjectNode status = StatusCommand.load(api, clusterId);
         Details details = new Details();
         details.add(status, "risks", () -> api.get(ApiPath.of("risks").with("cluster", clusterId)));
+        Finding.INSTALLATION_DETAILS.forEach(name -> details.add(status, name, () -> api.get(ApiPath.of(name))));
         for (JsonNode cluster : status.path("clusters")) {
             if (cluster.path("primary").has("guaranteed")) {
                 Stream.of("replication", "readiness")
@@ -94,7 +96,8 @@ public final class DoctorCommand implements Callable<Integer> {
         if (bundle != null) {
             writeBundle(api, bundle, Map.of("doctor", document, "status", status));
         }
-        boolean healthy = findings.stream().allMatch(finding -> finding.severity() == Finding.Severity.WARNING);
+        boolean healthy =
+                findings.stream().allMatch(finding -> finding.severity().compareTo(Finding.Severity.WARNING) >= 0);
         return (healthy ? ExitCode.OK : ExitCode.FAILED).value();
     }
 

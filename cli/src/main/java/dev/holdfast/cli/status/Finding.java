@@ -3,6 +3,7 @@ package dev.holdfast.cli.status;
 import static dev.holdfast.cli.output.Json.text;
 
 import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.exit.ExitCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,11 +25,16 @@ record Finding(Severity severity, String subject, String summary, String next) {
     enum Severity {
         CRITICAL,
         UNKNOWN,
-        WARNING
+        WARNING,
+        /** A risk only under conditions that Holdfast cannot check. */
+        NOTE
     }
 
     /** Readiness conditions that the agents' findings or the cluster's warnings already state. */
     private static final Set<String> STATED_ELSEWHERE = Set.of("PRIMARY_UNAVAILABLE", "PAUSED");
+
+    /** The details that {@link SinglePoints} reads, named after their paths in the API. */
+    static final List<String> INSTALLATION_DETAILS = List.of("processes", "store");
 
     /**
      * Returns the findings in a status with its details, the worst first. Within a severity, faults of single components
@@ -74,7 +80,13 @@ record Finding(Severity severity, String subject, String summary, String next) {
                             + text(status, "globalPause/reason"),
                     "holdfast resume --all"));
         }
-        failures.forEach((name, failure) -> findings.add(ofFailure(name, failure)));
+        findings.addAll(SinglePoints.allOf(status));
+        failures.forEach((name, failure) -> {
+            // A team's token cannot read the installation's own state.
+            if (failure.exitCode() != ExitCode.DENIED || !INSTALLATION_DETAILS.contains(name)) {
+                findings.add(ofFailure(name, failure));
+            }
+        });
         findings.sort(Comparator.comparing(Finding::severity));
         return findings;
     }
@@ -86,7 +98,11 @@ record Finding(Severity severity, String subject, String summary, String next) {
                 ? new Finding(Severity.UNKNOWN, "store", summary, "")
                 : new Finding(
                         Severity.UNKNOWN,
-                        name.equals("risks") ? "health-service" : "failover-service",
+                        switch (name) {
+                            case "risks" -> "health-service";
+                            case "processes" -> "region-service";
+                            default -> "failover-service";
+                        },
                         summary,
                         "holdfast version");
     }
