@@ -35,6 +35,7 @@
     <module>failover-service</module>
     <module>health-service</module>
     <module>region-service</module>
+    <module>control-plane</module>
     <module>testing/simulation</module>
     <module>cli</module>
     <module>kubernetes-controller</module>
@@ -462,6 +463,11 @@
               </configuration>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
         </plugin>
         <!-- Used by deploy/release/build. -->
         <plugin>

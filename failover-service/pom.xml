@@ -117,23 +117,15 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
       </plugin>
-      <!-- A plain jar for the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
+      <!-- For control-plane and the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>promotion</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>promotion</classifier>
-              <includes>
-                <include>dev/holdfast/failover/promotion/**</include>
-              </includes>
-            </configuration>
+            <id>classes</id>
+            <goals><goal>jar</goal></goals>
+            <configuration><classifier>classes</classifier></configuration>
           </execution>
         </executions>
       </plugin>

@@ -127,29 +127,15 @@
 
   <build>
     <plugins>
-      <!-- A plain jar for the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
+      <!-- For control-plane and the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>watch</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>watch</classifier>
-              <includes>
-                <include>dev/holdfast/health/dependency/**</include>
-                <include>dev/holdfast/health/isolation/**</include>
-                <include>dev/holdfast/health/opinion/**</include>
-                <include>dev/holdfast/health/probe/CheckListener.class</include>
-                <include>dev/holdfast/health/probe/CheckTarget.class</include>
-                <include>dev/holdfast/health/verdict/**</include>
-                <include>dev/holdfast/health/watch/**</include>
-              </includes>
-            </configuration>
+            <id>classes</id>
+            <goals><goal>jar</goal></goals>
+            <configuration><classifier>classes</classifier></configuration>
           </execution>
         </executions>
       </plugin>

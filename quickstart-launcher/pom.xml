@@ -23,12 +23,6 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- For CombinedServices, which runs on the class path of the services. -->
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <!-- Provides the PostgreSQL binaries and archive libraries. The launcher starts the server itself. -->
     <dependency>
       <groupId>io.zonky.test</groupId>

@@ -102,28 +102,15 @@
 
   <build>
     <plugins>
-      <!-- A plain jar for the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
+      <!-- For control-plane and the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>decisions</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>decisions</classifier>
-              <includes>
-                <include>dev/holdfast/region/model/**</include>
-                <include>dev/holdfast/region/*/decision/**</include>
-                <include>dev/holdfast/region/safety/**</include>
-                <include>dev/holdfast/region/load/ResponseRate*</include>
-                <include>dev/holdfast/region/load/RegionLoads*</include>
-                <include>dev/holdfast/region/load/TrafficRates*</include>
-              </includes>
-            </configuration>
+            <id>classes</id>
+            <goals><goal>jar</goal></goals>
+            <configuration><classifier>classes</classifier></configuration>
           </execution>
         </executions>
       </plugin>

@@ -21,7 +21,7 @@
       <groupId>dev.holdfast</groupId>
       <artifactId>failover-service</artifactId>
       <version>${project.version}</version>
-      <classifier>promotion</classifier>
+      <classifier>classes</classifier>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -34,7 +34,7 @@
       <groupId>dev.holdfast</groupId>
       <artifactId>region-service</artifactId>
       <version>${project.version}</version>
-      <classifier>decisions</classifier>
+      <classifier>classes</classifier>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -47,7 +47,7 @@
       <groupId>dev.holdfast</groupId>
       <artifactId>health-service</artifactId>
       <version>${project.version}</version>
-      <classifier>watch</classifier>
+      <classifier>classes</classifier>
       <scope>test</scope>
       <exclusions>
         <exclusion>

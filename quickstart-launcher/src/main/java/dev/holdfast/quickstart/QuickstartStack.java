@@ -100,6 +100,7 @@ final class QuickstartStack {
     /** Returns the jars that the build produces and the quickstart runs. */
     static List<Path> requiredJars(Path home) {
         return Stream.of(
+                        Services.CONTROL_PLANE,
                         Services.REGION,
                         Services.HEALTH,
                         Services.FAILOVER,
@@ -250,13 +251,13 @@ final class QuickstartStack {
         stopping = true;
         progress.print("stopping");
         Optional.ofNullable(restartHookServer).ifPresent(RestartHookServer::close);
-        List<String> services = new ArrayList<>(List.of(Services.FAILOVER, Services.REGION));
+        List<String> services = new ArrayList<>(List.of(Services.CONTROL_PLANE, Services.FAILOVER, Services.REGION));
         for (int observer = 1; observer <= Ports.OBSERVERS; observer++) {
             services.add(Layout.healthProcess(observer));
         }
         supervisor.stopAll(List.of(
                 List.of(LedgerProcess.NAME),
-                List.of(Services.GATEWAY, Services.COMBINED),
+                List.of(Services.GATEWAY),
                 layout.regionNames().stream().map(Layout::gatewayName).toList(),
                 services,
                 layout.regionNames().stream().map(Layout::hostName).toList(),

@@ -98,8 +98,7 @@ public final class CacheTrainer {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE);
                 FileLock _ = file.lock()) {
-            ClassCache cache =
-                    ClassCache.open(data.root(), caches.resolve(service), List.of(jar), List.of(), training.options());
+            ClassCache cache = ClassCache.open(data.root(), caches.resolve(service), List.of(jar), training.options());
             ExtractedService extracted = cache.service(jar.getFileName().toString());
             Program program = new Program(service, extracted.jars(), extracted.mainClass());
             if (!cache.hasArchive(program)) {

@@ -57,15 +57,13 @@ final class ClassCache {
      *
      * @param location the directory as commands name it; absolute, or relative to {@code workingDirectory}
      * @param executables executable Spring Boot jars
-     * @param plainJars other jars, which are copied
      * @param options the options of the JVM that the archives depend on
      * @throws IOException if a jar cannot be read or the directory cannot be written
      */
-    static ClassCache open(
-            Path workingDirectory, Path location, List<Path> executables, List<Path> plainJars, List<String> options)
+    static ClassCache open(Path workingDirectory, Path location, List<Path> executables, List<String> options)
             throws IOException {
         StringBuilder build = new StringBuilder(Runtime.version() + " " + Jvm.executable() + " " + options);
-        for (Path jar : Stream.concat(executables.stream(), plainJars.stream()).toList()) {
+        for (Path jar : executables) {
             build.append(' ').append(checksum(jar));
         }
         Path directory = workingDirectory.resolve(location);
@@ -75,9 +73,7 @@ final class ClassCache {
             Files.deleteIfExists(marker);
             FileUtils.deleteDirectory(directory.toFile());
             Files.createDirectories(directory);
-            for (Path jar : plainJars) {
-                Files.copy(jar, directory.resolve(jar.getFileName()));
-            }
+
             Map<String, ExtractedService> extracted = new HashMap<>();
             for (Path jar : executables) {
                 extracted.put(jar.getFileName().toString(), ExtractedService.extract(jar, directory));

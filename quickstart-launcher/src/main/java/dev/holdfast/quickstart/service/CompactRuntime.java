@@ -1,5 +1,6 @@
 package dev.holdfast.quickstart.service;
 
+import dev.holdfast.quickstart.data.OwnerOnlyFile;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessFailedException;
@@ -8,11 +9,10 @@ import dev.holdfast.quickstart.service.ClassCache.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,9 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
  * records the classes for the archives, so that it does not wait for a training run.
  */
 public final class CompactRuntime {
-
-    /** The gateway is first, so that all of its contexts find its {@code application.yaml} at the default location. */
-    static final List<String> COMBINED = List.of(Services.GATEWAY, Services.REGION, Services.HEALTH, Services.FAILOVER);
 
     /** Relative to the data directory, which is the working directory of every process. */
     private static final String DIRECTORY = "runtime";
@@ -64,63 +61,44 @@ public final class CompactRuntime {
      *     read. The next call repeats an incomplete extraction
      */
     public static CompactRuntime prepare(Path home, QuickstartDirectory data, boolean caches) throws IOException {
-        List<Path> services = Stream.concat(COMBINED.stream(), Stream.of(Services.AGENT))
+        List<Path> services = Stream.of(Services.CONTROL_PLANE, Services.GATEWAY, Services.AGENT)
                 .map(module -> Services.jar(home, module))
                 .toList();
-        List<Path> launcher = List.of(Services.jar(home, Services.LAUNCHER));
         return new CompactRuntime(
-                data, ClassCache.open(data.root(), Path.of(DIRECTORY), services, launcher, JVM_OPTIONS), caches);
-    }
-
-    /** Adds the settings that keep a service from picking up what the others put on the shared class path. */
-    CombinedServices.Service toIsolatedService(String module, Map<String, Object> settings) {
-        ExtractedService service = extractedService(module);
-        Map<String, Object> isolated = new HashMap<>(settings);
-        if (!module.equals(COMBINED.getFirst())) {
-            isolated.put(
-                    "spring.config.location",
-                    "jar:file:" + cache.path(module + ".jar") + "!/application.yaml,optional:file:./");
-            isolated.put(
-                    "spring.autoconfigure.exclude",
-                    COMBINED.stream()
-                            .flatMap(other -> extractedService(other).autoConfigurations().stream())
-                            .filter(name -> !service.autoConfigurations().contains(name))
-                            .distinct()
-                            .collect(Collectors.joining(",")));
-        }
-        isolated.put("management.metrics.use-global-registry", false);
-        isolated.put("logging.structured.ecs.service.name", Services.COMBINED);
-        return new CombinedServices.Service(module, service.mainClass(), isolated);
+                data, ClassCache.open(data.root(), Path.of(DIRECTORY), services, JVM_OPTIONS), caches);
     }
 
     /**
-     * Returns the environment variables of {@link #combinedCommand}.
+     * Writes the settings of the control services to a file in the data directory that only the user can read, and returns
+     * the command that runs them. Like those of the other commands, its working directory must be the data directory.
      *
-     * @param settings the Spring properties of each service by module name, in start order
+     * @param process names the file
+     * @param settings the Spring properties of each service, by its name
+     * @throws IOException if the file cannot be written
      */
-    public Map<String, String> combinedEnvironment(SequencedMap<String, Map<String, Object>> settings) {
-        List<CombinedServices.Service> isolated = new ArrayList<>();
-        settings.forEach((module, properties) -> isolated.add(toIsolatedService(module, properties)));
-        return Map.of(CombinedServices.VARIABLE, JSON.writeValueAsString(isolated));
+    public List<String> controlPlaneCommand(String process, Map<String, Map<String, Object>> settings)
+            throws IOException {
+        StringJoiner documents = new StringJoiner("\n---\n");
+        settings.forEach((service, properties) -> {
+            Map<String, Object> document = new TreeMap<>(properties);
+            document.put("spring.config.activate.on-profile", service);
+            documents.add(JSON.writeValueAsString(document));
+        });
+        String file = process + ".yaml";
+        OwnerOnlyFile.write(data.file(file), documents.toString());
+        List<String> command = command(Services.CONTROL_PLANE, "control", "-Xmx512m");
+        command.add("--spring.config.additional-location=" + file);
+        return command;
     }
 
-    /** Returns the command that runs the four services. Its working directory must be the data directory. */
-    public List<String> combinedCommand() {
-        List<String> jars = Stream.concat(
-                        COMBINED.stream().flatMap(module -> extractedService(module).jars().stream()),
-                        Stream.of(Services.LAUNCHER + ".jar"))
-                .distinct()
-                .toList();
-        return command(
-                new Program(Services.COMBINED, jars, CombinedServices.class.getName()),
-                Stream.concat(Jvm.options("control").stream(), Stream.of("-Xms192m", "-Xmn48m", "-Xmx512m"))
-                        .toList());
+    /** Returns the command that runs a gateway without its warm-up. */
+    public List<String> gatewayCommand() {
+        return command(Services.GATEWAY, "gateway", "-Xms48m", "-Xmx512m", "-Dholdfast.gateway.warm-up-duration=0s");
     }
 
-    /** Returns the command that runs an agent. Its working directory must be the data directory. */
+    /** Returns the command that runs an agent. */
     public List<String> agentCommand() {
-        ExtractedService agent = extractedService(Services.AGENT);
-        return command(new Program(Services.AGENT, agent.jars(), agent.mainClass()), Jvm.options("agent"));
+        return command(Services.AGENT, "agent");
     }
 
     private static List<String> java() {
@@ -129,9 +107,12 @@ public final class CompactRuntime {
                 .toList();
     }
 
-    private List<String> command(Program program, List<String> options) {
+    private List<String> command(String module, String optionsFile, String... options) {
+        ExtractedService service = cache.service(module + ".jar");
+        Program program = new Program(module, service.jars(), service.mainClass());
         List<String> command = new ArrayList<>(java());
-        command.addAll(options);
+        command.addAll(Jvm.options(optionsFile));
+        command.addAll(List.of(options));
         // Avoids a full collection each time class loading outgrows the metaspace.
         command.add("-XX:MetaspaceSize=256m");
         command.add("-Dspring.backgroundpreinitializer.ignore=true");
@@ -163,9 +144,5 @@ public final class CompactRuntime {
                     supervisor,
                     data);
         }
-    }
-
-    private ExtractedService extractedService(String module) {
-        return cache.service(module + ".jar");
     }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.quickstart.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,21 +9,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * An executable Spring Boot jar, extracted for use on a plain class path.
  *
  * @param jars file names in class path order, starting with the service's own classes
- * @param autoConfigurations the auto-configuration classes that those jars register
  */
-record ExtractedService(String mainClass, List<String> jars, List<String> autoConfigurations) {
+record ExtractedService(String mainClass, List<String> jars) {
 
     private static final String LIBRARIES = "BOOT-INF/lib/";
-
-    private static final String IMPORTS =
-            "META-INF/spring/org.springframework.boot.autoconfigure.AutoConfiguration.imports";
 
     /** Extracts into a directory that services share. A library that is already there is reused. */
     static ExtractedService extract(Path executable, Path directory) throws IOException {
@@ -45,28 +37,9 @@ record ExtractedService(String mainClass, List<String> jars, List<String> autoCo
                     }
                 }
             }
-            List<String> autoConfigurations = new ArrayList<>();
-            for (String each : jars) {
-                autoConfigurations.addAll(readImports(directory.resolve(each)));
-            }
-            return new ExtractedService(
-                    jar.getManifest().getMainAttributes().getValue("Start-Class"),
-                    List.copyOf(jars),
-                    List.copyOf(autoConfigurations));
-        }
-    }
 
-    private static List<String> readImports(Path file) throws IOException {
-        try (ZipFile jar = new ZipFile(file.toFile())) {
-            ZipEntry imports = jar.getEntry(IMPORTS);
-            if (imports == null) {
-                return List.of();
-            }
-            return new String(jar.getInputStream(imports).readAllBytes(), UTF_8)
-                    .lines()
-                    .map(line -> line.replaceFirst("#.*", "").strip())
-                    .filter(line -> !line.isEmpty())
-                    .toList();
+            return new ExtractedService(
+                    jar.getManifest().getMainAttributes().getValue("Start-Class"), List.copyOf(jars));
         }
     }
 }

@@ -36,8 +36,8 @@ public final class Services {
 
     public static final String GATEWAY = "gateway-service";
 
-    /** The process that runs all four services in the default topology. */
-    public static final String COMBINED = "services";
+    /** The process that runs the three control services in the default topology. */
+    public static final String CONTROL_PLANE = "control-plane";
 
     public static final String LAUNCHER = "quickstart-launcher";
 
@@ -144,47 +144,35 @@ public final class Services {
     }
 
     /**
-     * Defines the processes of the default topology: one for all services, and one for each database node.
+     * Defines the processes of the default topology: the control plane, the gateway, and an agent for each database node.
      *
-     * @throws IOException if a directory of a process cannot be created, or a new secret cannot be stored
+     * @throws IOException if a file or directory of a process cannot be created, or a new secret cannot be stored
      */
     public List<ProcessDefinition> compactProcesses(CompactRuntime runtime) throws IOException {
-        List<Launch> launches = launches();
-        List<Launch> services = launches.stream()
-                .filter(launch -> !launch.service().equals(AGENT))
-                .toList();
+        Map<String, Map<String, Object>> settings = new HashMap<>();
+        List<ReadinessProbe> probes = new ArrayList<>();
         List<ProcessDefinition> processes = new ArrayList<>();
-        processes.add(combinedProcess(services, runtime));
-        for (Launch launch : launches) {
-            if (launch.service().equals(AGENT)) {
-                processes.add(toProcessDefinition(launch, runtime.agentCommand()));
+        for (Launch launch : launches()) {
+            switch (launch.service()) {
+                case AGENT -> processes.add(toProcessDefinition(launch, runtime.agentCommand()));
+                case GATEWAY -> processes.add(toProcessDefinition(launch, runtime.gatewayCommand()));
+                default -> {
+                    settings.put(launch.service(), settings(launch));
+                    probes.add(readinessProbe(launch));
+                }
             }
         }
-        return List.copyOf(processes);
-    }
-
-    private ProcessDefinition combinedProcess(List<Launch> launches, CompactRuntime runtime) throws IOException {
-        List<CombinedServices.Service> services = new ArrayList<>();
-        // The gateway is listed last but takes longest, because it starts three contexts in sequence.
-        for (Launch launch : launches.reversed()) {
-            Map<String, Object> settings = settings(launch);
-            if (launch.service().equals(GATEWAY)) {
-                settings.put("holdfast.gateway.warm-up-duration", "0s");
-            }
-            services.add(runtime.toIsolatedService(launch.service(), settings));
-        }
-        Map<String, String> environment = new HashMap<>(storeEnvironment);
-        environment.put(CombinedServices.VARIABLE, JSON.writeValueAsString(services));
-        return new ProcessDefinition(
-                COMBINED,
-                ports.gateway(),
-                runtime.combinedCommand(),
-                environment,
-                data.logFile(COMBINED),
-                ReadinessProbe.allOf(launches.stream().map(this::readinessProbe).toList()),
+        processes.addFirst(new ProcessDefinition(
+                CONTROL_PLANE,
+                ports.region(),
+                runtime.controlPlaneCommand(CONTROL_PLANE, settings),
+                storeEnvironment,
+                data.logFile(CONTROL_PLANE),
+                ReadinessProbe.allOf(probes),
                 true,
                 "TERM",
-                STOP_GRACE.multipliedBy(2));
+                STOP_GRACE.multipliedBy(2)));
+        return List.copyOf(processes);
     }
 
     private List<Launch> launches() throws IOException {

@@ -17,59 +17,35 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CompactRuntimeTest {
 
-    private static final String USE_ARCHIVE = "-XX:SharedArchiveFile=runtime/services.jsa";
-
-    @Test
-    void excludesAutoConfigurationsThatOnlyOtherServicesHave(@TempDir Path home) throws IOException {
-        try (QuickstartDirectory data = buildAll(home)) {
-            build(home, Services.GATEWAY, "Routing");
-
-            CompactRuntime runtime = CompactRuntime.prepare(home, data, true);
-
-            assertThat(runtime.toIsolatedService(Services.REGION, Map.of()).settings())
-                    .containsEntry("spring.autoconfigure.exclude", "example.Routing");
-        }
-    }
+    private static final String USE_ARCHIVE = "-XX:SharedArchiveFile=runtime/node-agent.jsa";
 
     @Test
     void usesAnArchiveUntilTheBuildChanges(@TempDir Path home) throws IOException {
         try (QuickstartDirectory data = buildAll(home)) {
-            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand())
-                    .doesNotContain(USE_ARCHIVE);
-            Files.createFile(data.file("runtime/services.jsa"));
-            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand())
-                    .contains(USE_ARCHIVE);
-            assertThat(CompactRuntime.prepare(home, data, false).combinedCommand())
-                    .doesNotContain(USE_ARCHIVE);
+            assertThat(CompactRuntime.prepare(home, data, true).agentCommand()).doesNotContain(USE_ARCHIVE);
+            Files.createFile(data.file("runtime/node-agent.jsa"));
+            assertThat(CompactRuntime.prepare(home, data, true).agentCommand()).contains(USE_ARCHIVE);
+            assertThat(CompactRuntime.prepare(home, data, false).agentCommand()).doesNotContain(USE_ARCHIVE);
 
-            build(home, Services.HEALTH, "Upgraded");
+            build(home, Services.CONTROL_PLANE, "Upgraded");
 
-            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand())
-                    .doesNotContain(USE_ARCHIVE);
+            assertThat(CompactRuntime.prepare(home, data, true).agentCommand()).doesNotContain(USE_ARCHIVE);
             assertThat(data.file("runtime/Upgraded.jar")).exists();
         }
     }
 
     private static QuickstartDirectory buildAll(Path home) throws IOException {
-        for (String module : List.of(
-                Services.GATEWAY,
-                Services.REGION,
-                Services.HEALTH,
-                Services.FAILOVER,
-                Services.AGENT,
-                Services.LAUNCHER)) {
+        for (String module : List.of(Services.GATEWAY, Services.CONTROL_PLANE, Services.AGENT)) {
             build(home, module, "Shared");
         }
         return QuickstartDirectory.open(home.resolve("data"));
     }
 
-    /** Writes an executable jar with one library, which registers an auto-configuration of the same name. */
+    /** Writes an executable jar with one library. */
     private static void build(Path home, String module, String library) throws IOException {
         Path jar = Services.jar(home, module);
         Files.createDirectories(home.resolve(module).resolve("target"));
-        byte[] content = zip(Map.of(
-                "META-INF/spring/org.springframework.boot.autoconfigure.AutoConfiguration.imports",
-                ("# comment\nexample." + library).getBytes(UTF_8)));
+        byte[] content = zip(Map.of());
         byte[] manifest = "Start-Class: example.Main\n".getBytes(UTF_8);
         Files.write(jar, zip(Map.of("META-INF/MANIFEST.MF", manifest, "BOOT-INF/lib/" + library + ".jar", content)));
         Files.write(jar.resolveSibling(module + ".jar.original"), zip(Map.of()));

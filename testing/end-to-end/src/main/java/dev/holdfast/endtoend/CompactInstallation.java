@@ -204,11 +204,11 @@ public final class CompactInstallation implements AutoCloseable {
         return serverPorts;
     }
 
-    /** Kills the process of the services, which includes the gateway. */
+    /** Kills the process of the control services. */
     void killServices() {
-        supervisor.kill(List.of(Services.COMBINED));
+        supervisor.kill(List.of(Services.CONTROL_PLANE));
         await().atMost(START_TIMEOUT)
-                .until(() -> supervisor.pid(Services.COMBINED).isEmpty());
+                .until(() -> supervisor.pid(Services.CONTROL_PLANE).isEmpty());
     }
 
     /** Stops the agents of these nodes, and with them their servers. */
@@ -359,7 +359,7 @@ public final class CompactInstallation implements AutoCloseable {
         } catch (IOException e) {
             System.out.println("The journal is unavailable: " + e);
         }
-        System.out.println(LogTail.of(data.logFile(Services.COMBINED)));
+        System.out.println(LogTail.of(data.logFile(Services.CONTROL_PLANE)));
         for (String name : DatabaseNodes.names()) {
             System.out.println(LogTail.of(data.logFile(name)));
             System.out.println(LogTail.of(data.file(name).resolve("agent/postgres.log")));
@@ -370,7 +370,7 @@ public final class CompactInstallation implements AutoCloseable {
     public void close() throws IOException {
         try (data;
                 supervisor) {
-            supervisor.stopAll(List.of(List.of(Services.COMBINED), DatabaseNodes.names()));
+            supervisor.stopAll(List.of(List.of(Services.GATEWAY, Services.CONTROL_PLANE), DatabaseNodes.names()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

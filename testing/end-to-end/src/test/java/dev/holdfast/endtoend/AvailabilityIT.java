@@ -122,12 +122,12 @@ class AvailabilityIT {
         Outage outage = measureWrites("frozen control plane", () -> {
             List<DatabaseNode> standbys = standbys();
             int known = incidents("db").size();
-            quickstart.freeze("services");
+            quickstart.freeze("control-plane");
             try {
                 freeze(standbys, Duration.ofSeconds(4));
                 TimeUnit.SECONDS.sleep(2);
             } finally {
-                quickstart.thaw("services");
+                quickstart.thaw("control-plane");
             }
             await().atMost(Duration.ofSeconds(30)).until(() -> incidents("db").size() > known);
         });

@@ -61,7 +61,7 @@ class PausedRestoreIT {
         String id = restore.at("/operation/id").asString();
         killAndAwaitRestart(restore.at("/preview/node").asString());
         // The default quickstart runs the control services in one process.
-        killAndAwaitRestart("services");
+        killAndAwaitRestart("control-plane");
         database.awaitHealthy(TIMEOUT);
         String primary = database.primaryNode();
         quickstart.databaseNode(primary).killPostmaster();

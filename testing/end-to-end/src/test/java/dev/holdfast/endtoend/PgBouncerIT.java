@@ -132,18 +132,18 @@ class PgBouncerIT {
 
     @Test
     void resumesAfterTheControllerIsKilled() throws Exception {
-        long killed = quickstart.pid("services").orElseThrow();
+        long killed = quickstart.pid("control-plane").orElseThrow();
         // The open transaction keeps the controller waiting for PAUSE.
         try (Connection _ = beginTransaction()) {
             database.switchover();
             await("PgBouncer is paused").atMost(TIMEOUT).until(bouncer::isPaused);
-            quickstart.kill("services");
+            quickstart.kill("control-plane");
         }
         try {
             assertThat(bouncer.isPaused()).isTrue();
         } finally {
-            quickstart.awaitRestarted("services", killed);
-            quickstart.startProcess("services"); // Waits until it is ready.
+            quickstart.awaitRestarted("control-plane", killed);
+            quickstart.startProcess("control-plane"); // Waits until it is ready.
         }
 
         awaitResumed();

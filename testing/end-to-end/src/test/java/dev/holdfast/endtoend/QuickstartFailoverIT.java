@@ -33,7 +33,16 @@ class QuickstartFailoverIT {
     @Test
     void runsAllServicesInOneProcessAndEachNodeInItsOwn() {
         assertThat(quickstart.processes())
-                .containsOnlyKeys("postgres", "services", "node-1", "node-2", "db-1", "db-2", "db-3", "ledger");
+                .containsOnlyKeys(
+                        "postgres",
+                        "control-plane",
+                        "gateway-service",
+                        "node-1",
+                        "node-2",
+                        "db-1",
+                        "db-2",
+                        "db-3",
+                        "ledger");
     }
 
     @Test

@@ -337,7 +337,7 @@ class UpgradeFaultsIT {
                 awaitReached(breakpoint);
                 clusters.installation().killServices();
             }
-            clusters.installation().restart(List.of(Services.COMBINED));
+            clusters.installation().restart(List.of(Services.CONTROL_PLANE));
         }
         return clusters.awaitRest(upgrade, TIMEOUT);
     }

@@ -12,7 +12,7 @@ final class ChaosSchedule {
     private static final List<SiteProcess> ALL = List.of(SiteProcess.values());
     private static final List<SiteProcess> CLUSTERS = List.of(SiteProcess.STORE, SiteProcess.DATABASE);
     private static final List<SiteProcess> WITH_DATA =
-            List.of(SiteProcess.ETCD, SiteProcess.STORE, SiteProcess.DATABASE, SiteProcess.SERVICES);
+            List.of(SiteProcess.ETCD, SiteProcess.STORE, SiteProcess.DATABASE, SiteProcess.GATEWAY);
 
     private final Random random;
 

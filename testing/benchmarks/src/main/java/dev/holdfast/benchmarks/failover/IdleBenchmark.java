@@ -146,7 +146,9 @@ final class IdleBenchmark extends Benchmark {
     }
 
     private static Optional<Part> partOf(String process) {
-        if (process.equals(Services.COMBINED) || Build.SERVICES.stream().anyMatch(process::startsWith)) {
+        // In version 0.1, the process "services" runs the control services and the gateway.
+        if (List.of(Services.CONTROL_PLANE, "services").contains(process)
+                || Build.SERVICES.stream().anyMatch(process::startsWith)) {
             return Optional.of(Part.CONTROL);
         }
         if (process.startsWith("gateway")) {

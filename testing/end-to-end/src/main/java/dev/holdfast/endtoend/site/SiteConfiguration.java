@@ -17,10 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,7 +63,8 @@ final class SiteConfiguration {
             case STORE -> agent(site, process, "holdfast-store", directory);
             case DATABASE -> agent(site, process, "db", directory);
             case HTTP_NODE -> httpNode(site, name);
-            case SERVICES -> services(site, directory);
+            case CONTROL_PLANE -> controlPlane(site, name);
+            case GATEWAY -> gateway(site, directory);
         };
         return new ProcessDefinition(
                 name,
@@ -136,18 +135,23 @@ final class SiteConfiguration {
                 List.of(site.url(agentPort(process)) + READINESS));
     }
 
-    private Launch services(Site site, Path directory) throws IOException {
+    private Launch gateway(Site site, Path directory) throws IOException {
         Map<String, Object> gateway = commonSettings(site);
         gateway.put("holdfast.access.service-token", secrets.get("gateway"));
-        gateway.put("holdfast.gateway.data-port", SiteProcess.SERVICES.port());
+        gateway.put("holdfast.gateway.data-port", SiteProcess.GATEWAY.port());
         gateway.put("holdfast.gateway.control-port", CONTROL_PORT);
         gateway.put("holdfast.gateway.region", REGION);
         gateway.put("holdfast.gateway.zone", site.zone());
         gateway.put(
                 "holdfast.gateway.snapshot-file",
                 directory.resolve("snapshot.json").toString());
-        gateway.put("holdfast.gateway.warm-up-duration", "0s");
+        return new Launch(
+                runtime.gatewayCommand(),
+                Map.of("SPRING_APPLICATION_JSON", JSON.writeValueAsString(gateway)),
+                List.of(site.url(CONTROL_PORT) + READINESS));
+    }
 
+    private Launch controlPlane(Site site, String name) throws IOException {
         Map<String, Object> failover = commonSettings(site);
         failover.put("server.port", FAILOVER_PORT);
         failover.put("holdfast.access.service-token", secrets.get("service"));
@@ -164,23 +168,17 @@ final class SiteConfiguration {
         region.put("server.port", REGION_PORT);
         region.put("holdfast.access.service-token", secrets.get("service"));
 
-        SequencedMap<String, Map<String, Object>> settings = new LinkedHashMap<>();
-        settings.put(Services.GATEWAY, gateway);
-        settings.put(Services.FAILOVER, failover);
-        settings.put(Services.HEALTH, health);
-        settings.put(Services.REGION, region);
-        Map<String, String> environment = new HashMap<>(runtime.combinedEnvironment(settings));
-        environment.put("HOLDFAST_STORE_URL", jdbcUrl(sites, SiteProcess.STORE.port()));
-        // As many carrier threads as four JVMs would have on two cores.
-        environment.put("JDK_JAVA_OPTIONS", "-Djdk.virtualThreadScheduler.parallelism=8");
-        environment.put("HOLDFAST_STORE_USERNAME", SUPERUSER);
-        environment.put("HOLDFAST_STORE_PASSWORD", secrets.get(Secrets.DATABASE));
         return new Launch(
-                runtime.combinedCommand(),
-                environment,
-                Stream.of(FAILOVER_PORT, HEALTH_PORT, REGION_PORT, CONTROL_PORT)
-                        .map(port -> site.url(port) + READINESS)
-                        .toList());
+                runtime.controlPlaneCommand(
+                        name, Map.of(Services.FAILOVER, failover, Services.HEALTH, health, Services.REGION, region)),
+                Map.of(
+                        "HOLDFAST_STORE_URL",
+                        jdbcUrl(sites, SiteProcess.STORE.port()),
+                        "HOLDFAST_STORE_USERNAME",
+                        SUPERUSER,
+                        "HOLDFAST_STORE_PASSWORD",
+                        secrets.get(Secrets.DATABASE)),
+                List.of(site.url(FAILOVER_PORT) + READINESS));
     }
 
     private Map<String, Object> commonSettings(Site site) throws IOException {

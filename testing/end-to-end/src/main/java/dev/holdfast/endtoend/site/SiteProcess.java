@@ -8,8 +8,8 @@ public enum SiteProcess {
     /** The agent of a node of the application's database, with its PostgreSQL server. */
     DATABASE("db", 5432),
     HTTP_NODE("node", 8081),
-    /** The gateway and the three control services, in one JVM. */
-    SERVICES("services", 8080);
+    CONTROL_PLANE("control-plane", 9301),
+    GATEWAY("gateway", 8080);
 
     private final String prefix;
     private final int port;

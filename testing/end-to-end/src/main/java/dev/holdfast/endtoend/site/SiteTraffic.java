@@ -105,7 +105,7 @@ public final class SiteTraffic implements AutoCloseable {
         this.installation = installation;
         this.http = OpenLoopLoad.start(
                 installation.sites().stream()
-                        .map(site -> site.url(SiteProcess.SERVICES.port()))
+                        .map(site -> site.url(SiteProcess.GATEWAY.port()))
                         .toList(),
                 HTTP_RATE);
     }

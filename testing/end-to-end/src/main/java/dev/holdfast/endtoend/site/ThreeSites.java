@@ -175,7 +175,7 @@ public final class ThreeSites implements AutoCloseable {
             Optional<Long> pid = Optional.of(holder.getLong(1));
             return sites.stream()
                     .filter(site -> supervisor
-                            .pid(SiteProcess.SERVICES.nameIn(site.number()))
+                            .pid(SiteProcess.CONTROL_PLANE.nameIn(site.number()))
                             .equals(pid))
                     .findFirst()
                     .orElseThrow(() -> new SQLException("no running process holds the lease primary-db"));
@@ -339,7 +339,7 @@ public final class ThreeSites implements AutoCloseable {
                 supervisor) {
             // Without controllers, stopping the agents causes no failover.
             supervisor.kill(sites.stream()
-                    .map(site -> SiteProcess.SERVICES.nameIn(site.number()))
+                    .map(site -> SiteProcess.CONTROL_PLANE.nameIn(site.number()))
                     .filter(supervisor.names()::contains)
                     .toList());
             supervisor.stopAll(List.of());
