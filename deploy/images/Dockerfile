@@ -20,7 +20,7 @@ RUN prepare-base
 WORKDIR /source
 COPY --from=sources /source ./
 RUN set -e; \
-    modules="gateway-service health-service failover-service region-service node-agent"; \
+    modules="gateway-service health-service failover-service region-service control-plane node-agent"; \
     [ ! -e mvnw ] || ./mvnw -B -ntp -q -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),kubernetes-controller" -am package; \
     for module in $modules; do \
       java -Djarmode=tools -jar "$module/target/$module.jar" extract --layers \
@@ -79,7 +79,7 @@ STOPSIGNAL SIGTERM
 ENTRYPOINT ["holdfast-postgres"]
 CMD ["agent"]
 
-# One of gateway-service, health-service, failover-service and region-service.
+# One of gateway-service, health-service, failover-service, region-service and control-plane.
 FROM jre AS service
 COPY --from=build /layers/cli/ /opt/holdfast-cli/
 COPY deploy/images/holdfast /usr/local/bin/

@@ -1,5 +1,5 @@
 # The defaults run two gateways, one replica of each control service, and a bundled store.
-# values-production.yaml adds redundancy.
+# values-small.yaml adds redundancy over three nodes, and values-production.yaml over three zones.
 
 image:
   # Required. Where deploy/build-images pushed the images, such as registry.example.com/holdfast.
@@ -274,6 +274,10 @@ sqlGateway:
   config: {}
   pod: {}
 
+# Whether the pods of `health` also run failover-service and region-service, in one process. The `config` of those two
+# still applies, and their `replicas` can be 0. See "Change the layout" in docs/getting-started/kubernetes.md.
+compactControlPlane: false
+
 # health-service: health checks and verdicts.
 health:
   # An odd number: a verdict requires a majority of the observers.
@@ -332,6 +336,8 @@ pod:
     kubernetes.io/hostname: ScheduleAnyway
   # With DoNotSchedule for zones: while fewer zones than this have nodes, no zone gets a second pod of a component.
   minZones: 1
+  # The same for Kubernetes nodes.
+  minNodes: 1
   securityContext:
     runAsNonRoot: true
     runAsUser: 10001

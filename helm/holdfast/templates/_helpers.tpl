@@ -192,7 +192,7 @@ spring:
 {{- end }}
 {{- end }}
 
-{{/* A ConfigMap with `config` as application.yaml. */}}
+{{/* A ConfigMap with the text `config` as application.yaml. */}}
 {{- define "holdfast.configMap" -}}
 apiVersion: v1
 kind: ConfigMap
@@ -200,7 +200,7 @@ metadata:
   {{- include "holdfast.metadata" . | nindent 2 }}
 data:
   application.yaml: |
-    {{- toYaml .config | nindent 4 }}
+    {{- .config | nindent 4 }}
 {{- end }}
 
 {{/* The claim template of a StatefulSet, from `values.storage`. */}}

@@ -59,8 +59,19 @@ spec:
 {{- /* These do not depend on the values, because a database that a rejected revision omits keeps running. */}}
 {{- $callers := list "gateway" "sql-gateway" "health" "failover" "region" "controller" }}
 {{- include "holdfast.networkPolicy" (dict "root" . "component" "health" "from" $callers "ports" (list "http")) }}
+{{- $others := list "store" "store-ha" "etcd" "test" }}
+{{- /* This rule does not depend on the layout, so that it holds for as long as a pod has these ports. */}}
+    - ports: [{port: failover}, {port: region}]
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "holdfast.selector" (dict "root" .) | nindent 14 }}
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: NotIn, values: {{ toJson $others }}}
+        {{- range $policy.metricsFrom }}
+        - {{ toJson . }}
+        {{- end }}
 {{- range list "failover" "region" }}
-  {{- $others := list "store" "store-ha" "etcd" "test" }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" . "operator" "NotIn" "from" $others "ports" (list "http")) }}
 {{- end }}
 {{- if .Values.store.highlyAvailable }}

@@ -19,7 +19,7 @@ metadata:
     {{- merge (include "holdfast.selector" . | fromYaml) ($own.labels | default dict) $pod.labels (.root.Values.commonLabels | default dict) | toYaml | nindent 4 }}
   {{- $annotations := $pod.annotations }}
   {{- with .config }}
-    {{- $annotations = merge (dict "checksum/config" (toYaml . | sha256sum)) $annotations }}
+    {{- $annotations = merge (dict "checksum/config" (sha256sum .)) $annotations }}
   {{- end }}
   annotations:
     {{- toYaml $annotations | nindent 4 }}
@@ -48,6 +48,8 @@ spec:
       nodeTaintsPolicy: Honor
       {{- if and (eq $key "topology.kubernetes.io/zone") (eq $policy "DoNotSchedule") }}
       minDomains: {{ $pod.minZones }}
+      {{- else if and (eq $key "kubernetes.io/hostname") (eq $policy "DoNotSchedule") (gt (int $pod.minNodes) 1) }}
+      minDomains: {{ $pod.minNodes }}
       {{- end }}
       {{- /* Spreads the new pods of a rolling Deployment among themselves. Other pods lack this label. */}}
       matchLabelKeys: [pod-template-hash]

@@ -89,7 +89,7 @@ volumes:
 {{- $cluster := dict "root" $ "component" $component "values" $values "isAgent" true "certificate" $component }}
 {{- $credentials := include "holdfast.credentialsConfig" $cluster | fromYaml }}
 {{- $config := mustMergeOverwrite $credentials (include "holdfast.postgres.config" $cluster | fromYaml) ($values.config | default dict) }}
-{{- $_ := merge $cluster (dict "config" $config "image" "node-agent" "template" "holdfast.postgres.pod") }}
+{{- $_ := merge $cluster (dict "config" (toYaml $config) "image" "node-agent" "template" "holdfast.postgres.pod") }}
 {{- $name := include "holdfast.name" $cluster }}
 {{- if not $values.serviceAccountName }}
 ---

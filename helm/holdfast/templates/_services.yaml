@@ -87,7 +87,7 @@ holdfast:
     {{- /* Gateways are omitted, so that scaling them restarts no other pod. They are listed even if they are not ready. */}}
     {{- $redundant := list }}
     {{- range $service, $replicas := dict "failover" $values.failover.replicas "region" $values.region.replicas }}
-    {{- if gt (int $replicas) 1 }}{{ $redundant = append $redundant $service }}{{ end }}
+    {{- if gt (add $replicas ($values.compactControlPlane | empty | ternary 0 $values.health.replicas)) 1 }}{{ $redundant = append $redundant $service }}{{ end }}
     {{- end }}
     liveness:
       redundant: {{ toJson $redundant }}
@@ -115,6 +115,24 @@ holdfast:
         {{ quote $values.kubernetes.region }}:
           namespace: {{ $values.kubernetes.namespace | default $namespace | quote }}
   {{- end }}
+{{- end }}
+
+{{- /* The application.yaml of a service. */}}
+{{- define "holdfast.service.settings" -}}
+{{- $token := get (dict "gateway" "gateway" "region" "service" "failover" "service") .component }}
+{{- $credentials := include "holdfast.credentialsConfig" (dict "root" .root "token" $token "extraTokens" .root.Values.auth.tokens) | fromYaml }}
+{{- $https := include "holdfast.service.httpsConfig" . | fromYaml }}
+{{- mustMergeOverwrite $credentials $https (include "holdfast.service.config" . | fromYaml) (.values.config | default dict) | toYaml }}
+{{- end }}
+
+{{- /* That of the compact control plane, with one document for each service. Each keeps its own certificate. */}}
+{{- define "holdfast.service.compactSettings" -}}
+{{- range list "health" "failover" "region" }}
+{{- $settings := include "holdfast.service.settings" (dict "root" $ "component" . "values" (get $.Values .)) }}
+---
+spring.config.activate.on-profile: {{ . }}-service
+{{ eq . "health" | ternary $settings ($settings | replace "/etc/holdfast/tls/" (printf "/etc/holdfast/tls-%s/" .)) }}
+{{- end }}
 {{- end }}
 
 {{- define "holdfast.service.httpsConfig" -}}
@@ -156,16 +174,27 @@ https-{{ $index }}: {{ quote $secret }}
 {{- $values := .root.Values }}
 {{- $auth := include "holdfast.authSecret" .root }}
 {{- $delay := .values | dig "shutdownDelaySeconds" 3 | int }}
-labels: {holdfast.dev/service: {{ .component }}}
+{{- /* The services that the pod runs in addition to its own. */}}
+{{- $hosted := .isCompact | empty | ternary list (list "failover" "region") }}
+labels:
+  holdfast.dev/service: {{ .component }}
+  {{- range list "failover" "region" }}
+  {{- if has . (append $hosted $.component) }}
+  holdfast.dev/serves-{{ . }}: "true"
+  {{- end }}
+  {{- end }}
 spec:
   terminationGracePeriodSeconds: {{ add $delay 45 }}
-  {{- if or (ne .component "health") $values.kubernetes.configMapImport }}
+  {{- if or (ne .component "health") $values.kubernetes.configMapImport .isCompact }}
   serviceAccountName: {{ include "holdfast.name" (omit . "workload") }}
   {{- end }}
 container:
   name: {{ .component }}
   ports:
     - {name: http, containerPort: {{ .port }}}
+    {{- range $hosted }}
+    - {name: {{ . }}, containerPort: {{ get (include "holdfast.ports" . | fromYaml) . }}}
+    {{- end }}
     {{- if eq .component "gateway" }}
     - {name: traffic, containerPort: 8080}
     {{- end }}
@@ -236,6 +265,9 @@ container:
     {{- if $secretFiles }}
     - {name: holdfast-secret-files, mountPath: /etc/holdfast/secret-files, readOnly: true}
     {{- end }}
+    {{- range $values.tls.enabled | ternary $hosted list }}
+    - {name: holdfast-tls-{{ . }}, mountPath: /etc/holdfast/tls-{{ . }}, readOnly: true}
+    {{- end }}
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
 volumes:
@@ -244,6 +276,9 @@ volumes:
   {{- end }}
   {{- with $secretFiles }}
   - {name: holdfast-secret-files, secret: {secretName: {{ quote . }}}}
+  {{- end }}
+  {{- range $values.tls.enabled | ternary $hosted list }}
+  - {name: holdfast-tls-{{ . }}, secret: {secretName: {{ include "holdfast.fullname" $.root }}-tls-{{ . }}}}
   {{- end }}
   - {name: data, emptyDir: {}}
   {{- include "holdfast.tokenVolume" . | nindent 2 }}
@@ -263,12 +298,24 @@ volumes:
 {{- $component := trimPrefix "sql-" $workload }}
 {{- $port := get $ports $component }}
 {{- $service := dict "root" $ "workload" $workload "component" $component "values" $values "port" $port "certificate" $component }}
+{{- $isCompact := and $.Values.compactControlPlane (eq $component "health") }}
 {{- $token := get (dict "gateway" "gateway" "region" "service" "failover" "service") $component }}
-{{- $_ := merge $service (dict "token" $token "extraTokens" $.Values.auth.tokens) }}
-{{- $credentials := include "holdfast.credentialsConfig" $service | fromYaml }}
-{{- $https := include "holdfast.service.httpsConfig" $service | fromYaml }}
-{{- $config := mustMergeOverwrite $credentials $https (include "holdfast.service.config" $service | fromYaml) ($values.config | default dict) }}
-{{- $_ := merge $service (dict "config" $config "image" (print $component "-service") "template" "holdfast.service.pod") }}
+{{- $config := include "holdfast.service.settings" $service }}
+{{- $image := print $component "-service" }}
+{{- if $isCompact }}
+  {{- $token = "service" }}
+  {{- $config = include "holdfast.service.compactSettings" $ | trim }}
+  {{- $image = "control-plane" }}
+{{- end }}
+{{- $_ := merge $service (dict "token" $token "config" $config "image" $image "template" "holdfast.service.pod") }}
+{{- $_ := set $service "isCompact" $isCompact }}
+{{- /* While both layouts run, the Services select the pods of both. */}}
+{{- $ownPods := dict "holdfast.dev/service" $component }}
+{{- $selector := dict }}
+{{- if and $.Values.compactControlPlane (has $component (list "failover" "region")) }}
+  {{- $ownPods = dict (print "holdfast.dev/serves-" $component) "true" }}
+  {{- $selector = merge (include "holdfast.selector" (dict "root" $) | fromYaml) $ownPods }}
+{{- end }}
 ---
 {{ include "holdfast.configMap" $service }}
 ---
@@ -316,11 +363,11 @@ spec:
   selector:
     {{- /* For the gateways, this includes those for SQL, so that drains wait for them and Prometheus scrapes them. */}}
     {{- include "holdfast.selector" (dict "root" $) | nindent 4 }}
-    holdfast.dev/service: {{ $component }}
+    {{- toYaml $ownPods | nindent 4 }}
   ports:
     - {name: http, port: {{ $port }}}
 {{- end }}
-{{- $advertised := merge (pick $service "root" "workload" "component") (dict "ports" (dict "http" $port)) }}
+{{- $advertised := merge (pick $service "root" "workload" "component") (dict "ports" (dict "http" $port) "selector" $selector) }}
 {{- if not $isStateful }}
 {{- if ne $component "gateway" }}
 {{- include "holdfast.advertisedService" $advertised }}

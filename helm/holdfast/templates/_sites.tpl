@@ -127,7 +127,7 @@ spec:
     statefulset.kubernetes.io/pod-name: {{ $metadata.name }}
   {{- else }}
   selector:
-    {{- include "holdfast.selector" . | nindent 4 }}
+    {{- empty .selector | ternary (include "holdfast.selector" .) (toYaml .selector) | nindent 4 }}
   {{- end }}
   ports:
     {{- range $name, $port := .ports }}

@@ -1,5 +1,12 @@
-{{- /* Binds a Role to the service accounts in `accounts`, and opens that Role. The caller appends its rules. */}}
+{{- /*
+Binds a Role to the service accounts in `accounts`, and opens that Role. The caller appends its rules. The compact
+control plane has the account of health, and the permissions of all three services.
+*/}}
 {{- define "holdfast.role" }}
+{{- $accounts := .accounts }}
+{{- if and .root.Values.compactControlPlane (or (has "failover" $accounts) (has "region" $accounts)) }}
+  {{- $accounts = append $accounts "health" | uniq }}
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -7,7 +14,7 @@ metadata:
   {{- include "holdfast.metadata" . | nindent 2 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "holdfast.name" . }}}
 subjects:
-  {{- range .accounts }}
+  {{- range $accounts }}
   - kind: ServiceAccount
     name: {{ include "holdfast.fullname" $.root }}-{{ . }}
     namespace: {{ quote $.root.Release.Namespace }}
@@ -56,7 +63,7 @@ rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, create, update, delete]}
 {{- end }}
 
-{{- range append $accounts "controller" }}
+{{- range concat $accounts (.Values.compactControlPlane | empty | ternary list (list "health")) (list "controller") | uniq }}
 ---
 apiVersion: v1
 kind: ServiceAccount

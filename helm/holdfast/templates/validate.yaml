@@ -103,6 +103,27 @@
   {{- $key := empty .Values.sites | ternary "health.replicas" "the sum of health.replicas, or sites.ID.observers, over all sites" }}
   {{- fail (printf "%s must be odd, so that observers can form a majority (got %s)" $key (include "holdfast.observers" .)) }}
 {{- end }}
+{{- if and .Values.compactControlPlane .Values.sites }}
+  {{- fail "compactControlPlane and sites are mutually exclusive" }}
+{{- end }}
+{{- /* A change of the layout takes two upgrades, so that each service has a ready pod at all times. */}}
+{{- $observers := lookup "apps/v1" "StatefulSet" .Release.Namespace (print $fullname "-health") }}
+{{- range $name := list "failover" "region" }}
+  {{- $label := print "holdfast.dev/serves-" $name }}
+  {{- $replicas := int (get $.Values $name).replicas }}
+  {{- $running := lookup "apps/v1" "Deployment" $.Release.Namespace (print $fullname "-" $name) }}
+  {{- $isHosted := dig "spec" "template" "metadata" "labels" $label "" $observers }}
+  {{- $isRolledOut := eq (dig "status" "updatedReplicas" 0 $observers | int) (dig "spec" "replicas" 0 $observers | int) }}
+  {{- if and (eq $replicas 0) (not $.Values.compactControlPlane) }}
+    {{- fail (printf "%s.replicas must be at least 1 without compactControlPlane" $name) }}
+  {{- else if and $.Values.compactControlPlane $running (not (dig "spec" "template" "metadata" "labels" $label "" $running)) }}
+    {{- fail "upgrade from version 0.1 first, and set compactControlPlane in a later upgrade" }}
+  {{- else if and (eq $replicas 0) (dig "spec" "replicas" 0 $running) (not (and $isHosted $isRolledOut)) }}
+    {{- fail (printf "%s.replicas can be 0 only after an upgrade with compactControlPlane has finished; keep it above 0 in this one" $name) }}
+  {{- else if and $isHosted (not $.Values.compactControlPlane) (not (dig "status" "readyReplicas" 0 $running)) }}
+    {{- fail (printf "compactControlPlane can be turned off only after an upgrade with %s.replicas above 0 has finished" $name) }}
+  {{- end }}
+{{- end }}
 {{- with .Values.gateway.autoscaling }}
   {{- if gt (int .minReplicas) (int .maxReplicas) }}
     {{- fail (printf "gateway.autoscaling.minReplicas must not exceed maxReplicas (got %v, %v)" .minReplicas .maxReplicas) }}

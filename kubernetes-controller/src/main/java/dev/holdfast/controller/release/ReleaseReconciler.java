@@ -49,6 +49,9 @@ public final class ReleaseReconciler {
     /** The ID with which {@code confirmRemovals} refers to the bundled store. */
     private static final String STORE_ID = "holdfast-store";
 
+    /** The label of the pods that run region-service. */
+    private static final String SERVES_REGION = "holdfast.dev/serves-region";
+
     private final KubernetesClient client;
     private final String image;
     private final InstantSource clock;
@@ -146,8 +149,9 @@ public final class ReleaseReconciler {
         Progress servicesRolledOut =
                 services.stream().map(ReleaseReconciler::rolloutOf).reduce(Progress.DONE, Progress::and);
 
+        Progress apiRolledOut = servicesRolledOut.and(rolloutOfHostedServices(observers));
         Progress converged = Progress.of(() -> DesiredState.read(
-                client, release, desired -> converge(desired, before, inventory, applier, servicesRolledOut)));
+                client, release, desired -> converge(desired, before, inventory, applier, apiRolledOut)));
 
         // They are read again, because the previous step may have changed them.
         List<StatefulSet> sets = findStatefulSets(inventory);
@@ -255,6 +259,15 @@ public final class ReleaseReconciler {
         return ObjectApplier.isRolledOut(service)
                 ? Progress.DONE
                 : Progress.waiting("the Deployment " + service.getMetadata().getName() + " is not rolled out");
+    }
+
+    /** In the compact layout, the pods of the observers also receive the declarations. */
+    private static Progress rolloutOfHostedServices(StatefulSet observers) {
+        boolean isCompact =
+                observers.getSpec().getTemplate().getMetadata().getLabels().containsKey(SERVES_REGION);
+        return !isCompact || PodRollouts.isUpdated(observers)
+                ? Progress.DONE
+                : Progress.waiting("the StatefulSet " + observers.getMetadata().getName() + " is not rolled out");
     }
 
     /** Skips a step that was recently done for the same key, and has not been tried for another since. */

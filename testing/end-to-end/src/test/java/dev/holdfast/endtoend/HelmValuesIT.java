@@ -50,6 +50,7 @@ class HelmValuesIT {
             tls.enabled=false                                            | tls.requireClientCertificates
             alerts.rules.NODE_DWON.enabled=false                         | NODE_DWON
             alerts.rules.NODE_DOWN.pendingPeriod=soon                    | alerts.rules.NODE_DOWN.pendingPeriod
+            region.replicas=0                                            | compactControlPlane
             health.replicas=2                                            | health.replicas
             store.external.url=postgres://store/holdfast                 | store.external.url
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
@@ -98,6 +99,27 @@ class HelmValuesIT {
         assertThat(result.output())
                 .contains("serviceAccountKey: ${DECLARED_SECRET_0}", "sasToken: ${DECLARED_SECRET_1}")
                 .contains("serviceAccountName: backups");
+    }
+
+    @Test
+    void namesTheSinglePointsOfFailure() throws Exception {
+        String install = "helm install holdfast helm/holdfast --dry-run=client --set image.registry=example";
+
+        assertThat(render(install)).contains("failover-service has one pod", "the store is a single server");
+        assertThat(render(install + " -f helm/holdfast/values-small.yaml")).doesNotContain("NOT HIGHLY AVAILABLE");
+    }
+
+    @Test
+    void givesEachServiceOfTheCompactControlPlaneItsOwnCertificate() throws Exception {
+        assertThat(render(TEMPLATE + "-f helm/holdfast/values-small.yaml"))
+                .contains("example/control-plane:", "secretName: holdfast-tls-failover")
+                .containsSubsequence(
+                        "on-profile: health-service",
+                        "/etc/holdfast/tls/tls.key",
+                        "on-profile: failover-service",
+                        "/etc/holdfast/tls-failover/tls.key",
+                        "on-profile: region-service",
+                        "/etc/holdfast/tls-region/tls.key");
     }
 
     @Test
