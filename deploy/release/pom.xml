@@ -16,19 +16,62 @@
   <description>Packs the built jars and the chart into archives and Debian packages</description>
 
   <properties>
-    <!-- The upgrade tests set these three, to pack the jars of an earlier commit. -->
+    <!-- The upgrade tests set these four, to pack the jars of an earlier commit. -->
     <release.build>${project.basedir}/../..</release.build>
     <release.version>${project.version}</release.version>
     <release.directory>${project.build.directory}/dist</release.directory>
+    <release.skip-control-plane>false</release.skip-control-plane>
 
     <debian.version>${release.version}</debian.version>
     <debian.maintainer>Holdfast maintainers &lt;maintainers@example.org&gt;</debian.maintainer>
-    <debian.java>openjdk-25-jre-headless | temurin-25-jre | temurin-25-jdk | java25-runtime-headless</debian.java>
     <jdeb.version>1.15</jdeb.version>
   </properties>
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>regex-properties</goal></goals>
+            <configuration>
+              <regexPropertySettings>
+                <regexPropertySetting>
+                  <name>runtime.version</name>
+                  <value>${java.runtime.version}</value>
+                  <regex>^([0-9.]+).*</regex>
+                  <replacement>$1</replacement>
+                </regexPropertySetting>
+                <regexPropertySetting>
+                  <name>debian.architecture</name>
+                  <value>${os.arch}</value>
+                  <regex>aarch64</regex>
+                  <replacement>arm64</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </regexPropertySetting>
+              </regexPropertySettings>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${project.basedir}/link-runtime</executable>
+              <arguments>
+                <argument>${java.home}</argument>
+                <argument>${project.build.directory}/runtime.tar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -83,6 +126,11 @@
                 </data>
                 <data>
                   <type>link</type>
+                  <linkName>/usr/share/holdfast/cli/java</linkName>
+                  <linkTarget>/usr/lib/holdfast/runtime-${runtime.version}/bin/java</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
                   <linkName>/usr/bin/holdfast</linkName>
                   <linkTarget>../share/holdfast/cli/bin/holdfast</linkTarget>
                 </data>
@@ -95,6 +143,11 @@
                   <type>link</type>
                   <linkName>/usr/bin/holdfast-generate-certificate</linkName>
                   <linkTarget>../share/holdfast/cli/bin/holdfast-generate-certificate</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/bin/holdfast-store-backup</linkName>
+                  <linkTarget>../share/holdfast/cli/bin/holdfast-store-backup</linkTarget>
                 </data>
               </dataSet>
             </configuration>
@@ -111,6 +164,11 @@
                   <src>${project.basedir}/../jvm</src>
                   <includes>common.options,gateway.options</includes>
                   <mapper><type>perm</type><prefix>/usr/share/holdfast/jvm/gateway</prefix><filemode>644</filemode><dirmode>755</dirmode></mapper>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/holdfast/jvm/gateway/java</linkName>
+                  <linkTarget>/usr/lib/holdfast/runtime-${runtime.version}/bin/java</linkTarget>
                 </data>
                 <data>
                   <type>files</type>
@@ -153,6 +211,11 @@
                   <mapper><type>perm</type><prefix>/usr/share/holdfast/jvm/control</prefix><filemode>644</filemode><dirmode>755</dirmode></mapper>
                 </data>
                 <data>
+                  <type>link</type>
+                  <linkName>/usr/share/holdfast/jvm/control/java</linkName>
+                  <linkTarget>/usr/lib/holdfast/runtime-${runtime.version}/bin/java</linkTarget>
+                </data>
+                <data>
                   <type>files</type>
                   <paths>
                     <path>${release.build}/region-service/target/region-service.jar</path>
@@ -182,6 +245,67 @@
             </configuration>
           </execution>
           <execution>
+            <id>control-plane</id>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <skip>${release.skip-control-plane}</skip>
+              <controlDir>${project.basedir}/debian/control-plane</controlDir>
+              <deb>${release.directory}/holdfast-control-plane_${release.version}_all.deb</deb>
+              <dataSet>
+                <data>
+                  <type>directory</type>
+                  <src>${project.basedir}/../jvm</src>
+                  <includes>common.options,control.options</includes>
+                  <mapper><type>perm</type><prefix>/usr/share/holdfast/jvm/control-plane</prefix><filemode>644</filemode><dirmode>755</dirmode></mapper>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/holdfast/jvm/control-plane/java</linkName>
+                  <linkTarget>/usr/lib/holdfast/runtime-${runtime.version}/bin/java</linkTarget>
+                </data>
+                <data>
+                  <type>files</type>
+                  <paths>
+                    <path>${release.build}/control-plane/target/control-plane.jar</path>
+                  </paths>
+                  <dst>/usr/share/holdfast</dst>
+                  <mapper><type>perm</type><filemode>644</filemode></mapper>
+                </data>
+                <data>
+                  <type>files</type>
+                  <paths>
+                    <path>${project.basedir}/../systemd/holdfast-control-plane.service</path>
+                  </paths>
+                  <dst>/lib/systemd/system</dst>
+                  <mapper><type>perm</type><filemode>644</filemode></mapper>
+                </data>
+                <data>
+                  <type>files</type>
+                  <paths>
+                    <path>${project.basedir}/../systemd/examples/services.yaml</path>
+                  </paths>
+                  <dst>/usr/share/holdfast/examples/control-plane</dst>
+                  <mapper><type>perm</type><filemode>644</filemode></mapper>
+                </data>
+              </dataSet>
+            </configuration>
+          </execution>
+          <execution>
+            <id>runtime</id>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <controlDir>${project.basedir}/debian/runtime</controlDir>
+              <deb>${release.directory}/holdfast-runtime-${runtime.version}_${release.version}_${debian.architecture}.deb</deb>
+              <dataSet>
+                <data>
+                  <type>archive</type>
+                  <src>${project.build.directory}/runtime.tar</src>
+                  <mapper><type>perm</type><strip>1</strip><prefix>/usr/lib/holdfast/runtime-${runtime.version}</prefix></mapper>
+                </data>
+              </dataSet>
+            </configuration>
+          </execution>
+          <execution>
             <id>agent</id>
             <goals><goal>jdeb</goal></goals>
             <configuration>
@@ -193,6 +317,11 @@
                   <src>${project.basedir}/../jvm</src>
                   <includes>common.options,agent.options</includes>
                   <mapper><type>perm</type><prefix>/usr/share/holdfast/jvm/agent</prefix><filemode>644</filemode><dirmode>755</dirmode></mapper>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/holdfast/jvm/agent/java</linkName>
+                  <linkTarget>/usr/lib/holdfast/runtime-${runtime.version}/bin/java</linkTarget>
                 </data>
                 <data>
                   <type>files</type>
@@ -208,6 +337,8 @@
                     <path>${project.basedir}/../systemd/holdfast-node-agent.service</path>
                     <path>${project.basedir}/../systemd/holdfast-host-agent.service</path>
                     <path>${project.basedir}/../systemd/holdfast-postgresql.service</path>
+                    <path>${project.basedir}/../systemd/holdfast-node-agent@.service</path>
+                    <path>${project.basedir}/../systemd/holdfast-postgresql@.service</path>
                   </paths>
                   <dst>/lib/systemd/system</dst>
                   <mapper><type>perm</type><filemode>644</filemode></mapper>

@@ -22,6 +22,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>../images/holdfast-store-backup</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
       <source>${release.build}/cli/target/cli.jar</source>
       <destName>cli.jar</destName>
       <fileMode>0644</fileMode>

@@ -1,14 +1,10 @@
-# A host for PackagesIT: Debian with systemd, PostgreSQL, and Java as a package.
+# A host for PackagesIT: Debian with systemd and PostgreSQL. Its Java runs only the sample web server.
 FROM debian:12
-ARG PACKAGES="systemd postgresql-15 pgbackrest curl openssl procps"
+ARG PACKAGES="systemd postgresql-15 pgbackrest curl openssl procps ca-certificates p11-kit"
 RUN dpkg -s $PACKAGES >/dev/null 2>&1 || { apt-get update && apt-get install -y --no-install-recommends $PACKAGES; }
 RUN rm -rf /etc/postgresql/15 /var/lib/postgresql /usr/sbin/policy-rc.d && \
     install -d -o postgres -g postgres /var/lib/postgresql /mnt/backups && pg_createcluster 15 main
 COPY --from=eclipse-temurin:25-jre /opt/java /opt/java
-RUN mkdir -p /tmp/java/DEBIAN && \
-    printf '%s\n' 'Package: temurin-25-jre' 'Version: 25' 'Architecture: all' 'Maintainer: test' 'Description: stand-in' \
-      >/tmp/java/DEBIAN/control && \
-    dpkg-deb --build /tmp/java && dpkg -i /tmp/java.deb && ln -s /opt/java/openjdk/bin/java /usr/bin/
 # No unit may change the kernel or the consoles that the containers share with the machine.
 RUN rm -r /lib/systemd/system/sysinit.target.wants /lib/systemd/system/multi-user.target.wants/getty.target \
       /etc/systemd/system/*.wants && \
