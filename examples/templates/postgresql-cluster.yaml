@@ -1,5 +1,5 @@
 # Three PostgreSQL servers with quorum durability and backups. Replace the addresses with those of your machines, each of
-# which runs node-agent. See docs/getting-started/virtual-machines.md.
+# which runs node-agent. See docs/guides/packages.md.
 kind: Cluster
 id: orders
 spec:

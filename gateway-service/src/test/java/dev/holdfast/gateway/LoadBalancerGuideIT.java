@@ -56,7 +56,7 @@ class LoadBalancerGuideIT {
             gateway.declare(TestSettings.withLongTimeouts(true), List.of(node));
             Path configuration = Files.writeString(
                     directory.resolve("haproxy.cfg"),
-                    find("docs/getting-started/virtual-machines.md", "```haproxy\n(.*?)```")
+                    find("docs/guides/packages.md", "```haproxy\n(.*?)```")
                             .replace("bind :80", "bind 127.0.0.1:" + port)
                             .replace(
                                     "control-1:8080",

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Installs the previous version's Debian packages with the commands of the guides for virtual machines and for adoption,
+ * Installs the previous version's Debian packages with the commands of the guides for the packages and for adoption,
  * upgrades them under load, and rolls them back. Each host is a container that runs systemd. To save CPU, the second
  * control host runs only a gateway. The load uses the gateway that is not being restarted, as a load balancer would.
  */
@@ -33,7 +33,7 @@ class PackagesIT {
     private final GuidePage guide;
 
     PackagesIT() throws IOException {
-        guide = GuidePage.read("getting-started/virtual-machines");
+        guide = GuidePage.read("guides/packages");
     }
 
     @Test

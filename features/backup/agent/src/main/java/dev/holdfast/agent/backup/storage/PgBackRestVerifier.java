@@ -19,11 +19,9 @@ final class PgBackRestVerifier {
 
     private final PgBackRestCommand pgbackrest;
 
-
     PgBackRestVerifier(PgBackRestCommand pgbackrest) {
         this.pgbackrest = pgbackrest;
     }
-
 
     /**
      * Has pgBackRest load the manifest or its copy, and compare its checksum. {@code info} exits with 0 if it cannot.

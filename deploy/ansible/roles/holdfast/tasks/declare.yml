@@ -1,0 +1,55 @@
+- name: Wait until etcd has this host as a working member
+  ansible.builtin.command: etcdctl endpoint health
+  environment: "{{ holdfast_etcdctl_environment | combine({'ETCDCTL_ENDPOINTS': 'https://' ~ holdfast_host.address ~ ':2379'}) }}"
+  register: holdfast_etcd_health
+  until: holdfast_etcd_health.rc == 0
+  retries: 30
+  changed_when: false
+  when: holdfast_has_store
+
+- name: Wait for the control plane and the gateway
+  ansible.builtin.import_tasks: await.yml
+  vars:
+    holdfast_awaited: "{{ holdfast_units | rejectattr('switchover', 'defined') | product([inventory_hostname]) }}"
+
+- name: Apply the declarations, and wait for the first backups
+  ansible.builtin.command: holdfast apply --filename /etc/holdfast/declarations.yaml --owner ansible --wait
+  environment: "{{ holdfast_cli_environment }}"
+  run_once: true
+  register: holdfast_applied
+  changed_when: holdfast_applied.stdout is search(' (created|configured)')
+
+- name: Wait until every node is the primary or streams from it
+  ansible.builtin.import_tasks: await.yml
+  vars:
+    holdfast_awaited: "{{ holdfast_units | selectattr('switchover', 'defined') | product([inventory_hostname]) }}"
+
+- name: Finish the installation
+  run_once: true
+  environment: "{{ holdfast_cli_environment }}"
+  block:
+    - name: Restore the first backup of each new database into a scratch server
+      ansible.builtin.command: holdfast verify {{ item }} --wait
+      changed_when: true
+      loop: "{{ holdfast_databases | reject('in', holdfast_layout.ports) }}"
+
+    - name: Record the hosts and databases
+      vars:
+        addresses: "{{ dict(holdfast_hosts | zip(holdfast_addresses)) }}"
+      ansible.builtin.copy:
+        content: "{{ holdfast_layout | combine({'hosts': addresses, 'ports': holdfast_ports}) | to_nice_json }}"
+        dest: "{{ holdfast_secrets }}/layout.json"
+        mode: "0600"
+      delegate_to: localhost
+      become: false
+
+    # The exit code 7 reports a risk, which may concern a cluster that this playbook does not manage.
+    - name: List the risks
+      ansible.builtin.command: holdfast doctor
+      register: holdfast_doctor
+      changed_when: false
+      failed_when: holdfast_doctor.rc not in [0, 7]
+
+    - name: Show how to connect
+      ansible.builtin.debug:
+        msg: "{{ lookup('ansible.builtin.template', 'summary.j2').splitlines() + holdfast_doctor.stdout_lines }}"
