@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cli.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -45,17 +45,11 @@ class DoctorCommandTest {
 
     @Test
     void namesEachSinglePointOfFailure() {
-        String processes = Stream.of(
-                        "gateway-service a",
-                        "gateway-service b",
-                        "failover-service a",
-                        "failover-service a",
-                        "health-service a",
-                        "health-service b",
-                        "region-service a",
-                        "region-service b")
-                .map(process -> "{'component': '%s', 'id': '%s-%s', 'state': 'RUNNING'}"
-                        .formatted(process.split(" ")[0], process.split(" ")[1], UUID.randomUUID()))
+        String processes = Map.of("gateway", "ab", "failover", "aa", "health", "ab", "region", "ab").entrySet().stream()
+                .flatMap(service -> service.getValue()
+                        .chars()
+                        .mapToObj(host -> "{'component': '%s-service', 'id': '%c-%s', 'state': 'RUNNING'}"
+                                .formatted(service.getKey(), host, UUID.randomUUID())))
                 .collect(Collectors.joining(",", "{'processes': [", "]}"));
         cli.on("GET /status", "{}")
                 .on("GET /risks", "{}")
