@@ -3,6 +3,7 @@ package dev.holdfast.platform.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.testing.TestCertificate;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.ssl.SslBundle;
 
@@ -15,6 +16,7 @@ class PemSocketFactoryIT {
 
         SslBundle bundle = PemSocketFactory.bundle(combined + combined, combined + combined, own.certificate());
 
-        assertThat(bundle.getStores().getKeyStore().getCertificateChain("ssl")).hasSize(1);
+        assertThat(Objects.requireNonNull(bundle.getStores().getKeyStore()).getCertificateChain("ssl"))
+                .hasSize(1);
     }
 }
