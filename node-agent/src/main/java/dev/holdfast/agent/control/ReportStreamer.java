@@ -8,10 +8,12 @@ import dev.holdfast.api.agent.ReportUpdate;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.stereotype.Component;
@@ -31,6 +33,7 @@ final class ReportStreamer implements ApplicationListener<ContextClosedEvent> {
     private final ObjectWriter writer;
     private final LongSupplier nanoClock;
     private volatile boolean shuttingDown;
+    private @Nullable Check latestCheck;
 
     ReportStreamer(ReportBuilder reports, PostgresSupervisor supervisor, JsonMapper mapper, LongSupplier nanoClock) {
         this.reports = reports;
@@ -76,11 +79,38 @@ final class ReportStreamer implements ApplicationListener<ContextClosedEvent> {
                     Duration.ofNanos(due + tolerance - nanoClock.getAsLong()));
             boolean checked = seen.observedAt() != before.observedAt();
             if (!checked || seen.state() != before.state() || nanoClock.getAsLong() - (due - tolerance) >= 0) {
-                ReportUpdate update = checked ? reports.update(report, seen) : ReportUpdate.of(reports.build());
+                ReportUpdate update = checked ? sharedCheck(seen).updateOf(report) : ReportUpdate.of(reports.build());
                 write(update, output);
                 report = update.report().orElse(report);
                 due = nanoClock.getAsLong() + interval.toNanos();
             }
+        }
+    }
+
+    private synchronized Check sharedCheck(ServerStatus status) {
+        if (latestCheck == null || latestCheck.status.observedAt() != status.observedAt()) {
+            latestCheck = new Check(status);
+        }
+        return latestCheck;
+    }
+
+    /** Builds one report for all streams that follow a check. A node of the store has a stream for each controller. */
+    private final class Check {
+
+        private final ServerStatus status;
+        private Optional<AgentReport> built = Optional.empty();
+
+        private Check(ServerStatus status) {
+            this.status = status;
+        }
+
+        synchronized ReportUpdate updateOf(AgentReport previous) {
+            if (built.isPresent() && built.get().sequence() > previous.sequence()) {
+                return ReportUpdate.of(built.get());
+            }
+            ReportUpdate update = reports.update(previous, status);
+            built = update.report();
+            return update;
         }
     }
 

@@ -73,10 +73,7 @@ public final class PostgresClient implements AutoCloseable {
     /** SQLSTATE classes: connection exception, invalid authorization, insufficient resources, operator intervention. */
     private static final List<String> UNRELATED_TO_SETTINGS = List.of("08", "28", "53", "57");
 
-    /**
-     * The report streams query at the same time, and a node of the store has one for each of typically three replicas of
-     * failover-service. With fewer connections, logins take half of the agent's CPU time.
-     */
+    /** For the queries that typically run at the same time: an audit, and the report streams of three replicas. */
     private static final int MAX_IDLE_CONNECTIONS = 4;
 
     /** The timeout for validating a pooled connection. */
@@ -84,6 +81,10 @@ public final class PostgresClient implements AutoCloseable {
 
     /** Selects the time at which the session last loaded the configuration. */
     public static final String CONF_LOAD_TIME = "SELECT pg_conf_load_time()::text";
+
+    static {
+        SaltedPasswordCache.install();
+    }
 
     private final Endpoint address;
     private final String username;

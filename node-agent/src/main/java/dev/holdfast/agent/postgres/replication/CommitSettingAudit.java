@@ -6,6 +6,8 @@ import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ final class CommitSettingAudit {
             LIMIT 1""";
 
     private static final int MAX_LENGTH = 500;
+    private static final int MAX_KNOWN_RELOADS = 16;
 
     private final LocalServer local;
 
@@ -64,7 +67,10 @@ final class CommitSettingAudit {
     private final Map<SessionDefault, Period> defaults = new HashMap<>();
 
     private String previousCheck = "-infinity";
-    private Optional<String> lastReload = Optional.empty();
+
+    /** The load times that pooled sessions have shown. Each session has its own, because it reloads at its next query. */
+    private final Deque<String> knownReloads = new ArrayDeque<>();
+
     private Optional<String> loadedValue = Optional.empty();
 
     CommitSettingAudit(LocalServer local) {
@@ -115,12 +121,16 @@ final class CommitSettingAudit {
      * value.
      */
     private Optional<String> loadedValue(Connection pooled) throws SQLException {
-        Optional<String> reload = PostgresClient.queryValue(pooled, PostgresClient.CONF_LOAD_TIME);
-        if (!reload.equals(lastReload)) {
+        String reload =
+                PostgresClient.queryValue(pooled, PostgresClient.CONF_LOAD_TIME).orElseThrow();
+        if (!knownReloads.contains(reload)) {
             try (Connection fresh = local.sqlClient().connect(local.timeouts().call())) {
                 loadedValue = PostgresClient.queryValue(fresh, SERVER_VALUE);
             }
-            lastReload = reload;
+            knownReloads.addLast(reload);
+            if (knownReloads.size() > MAX_KNOWN_RELOADS) {
+                knownReloads.removeFirst();
+            }
         }
         return loadedValue;
     }
