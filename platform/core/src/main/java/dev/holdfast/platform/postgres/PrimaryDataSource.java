@@ -47,6 +47,10 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
 
     private static final Pattern URL = Pattern.compile("(jdbc:postgresql://)([^/?]+,[^/?]+)(/.*)");
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+    /** While one host can commit, the checks of the others only keep their connections ready. */
+    private static final Duration STANDBY_CHECK_INTERVAL = Duration.ofSeconds(3);
+
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CHECK_LOGIN_READ_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PRIMARY_WAIT_TIMEOUT = Duration.ofSeconds(3);
@@ -74,6 +78,9 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
 
     /** Complete while a host can commit. */
     private volatile CompletableFuture<String> primary = new CompletableFuture<>();
+
+    /** Ends the waits for the next checks of the standbys. */
+    private StopSignal primaryLost = new StopSignal();
 
     /**
      * Creates the data source, which provides no connection until it is started.
@@ -154,6 +161,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     @Override
     public synchronized void close() {
         closed.stop();
+        primaryLost.stop();
         connections.forEach(connection -> connection.cancel(false));
     }
 
@@ -206,11 +214,25 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
                         row.next();
                         recordCheck(host, row.getString(1));
                     }
-                } while (!closed.await(CHECK_INTERVAL));
+                } while (awaitNextCheck(host));
             } catch (SQLException | RuntimeException e) {
                 recordCheck(host, "is unavailable (" + e.getMessage() + ")");
             }
-        } while (!closed.await(CHECK_INTERVAL));
+        } while (awaitNextCheck(host));
+    }
+
+    /** Returns false if the data source is closed. */
+    private boolean awaitNextCheck(String host) {
+        StopSignal lost;
+        boolean isStandby;
+        synchronized (this) {
+            lost = primaryLost;
+            isStandby = !primary.getNow(host).equals(host);
+        }
+        if (isStandby) {
+            lost.await(STANDBY_CHECK_INTERVAL);
+        }
+        return !closed.await(isStandby ? Duration.ZERO : CHECK_INTERVAL);
     }
 
     /** Keeps the current primary for as long as it can commit. */
@@ -226,6 +248,8 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
         if (host.equals(primary.getNow(""))) {
             log.warn("Closing the connections to the store at {}, which {}", host, obstacle);
             primary = new CompletableFuture<>();
+            primaryLost.stop();
+            primaryLost = new StopSignal();
             connections.forEach(PrimaryDataSource::discard);
             connections.clear();
             onPrimaryLost.run();
