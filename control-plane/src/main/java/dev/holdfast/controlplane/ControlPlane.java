@@ -40,7 +40,14 @@ public final class ControlPlane {
      */
     public static void main(String[] arguments) throws InterruptedException {
         VirtualThreadWatchdog.install();
-        Phaser started = new Phaser(SERVICES.size());
+        Phaser started = new Phaser(SERVICES.size()) {
+            // The garbage of the startup is a third of the heap, and would stay until the heap is full.
+            @Override
+            protected boolean onAdvance(int phase, int parties) {
+                System.gc();
+                return true;
+            }
+        };
         for (Service service : SERVICES) {
             CountDownLatch initialized = new CountDownLatch(1);
             SpringApplicationBuilder application = newApplication(service).listeners(event -> {
