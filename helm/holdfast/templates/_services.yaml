@@ -1,5 +1,16 @@
 {{- /* The four Holdfast services. */}}
 
+{{- /* The number of pods that run a service, including those of the compact control plane. Takes the root and its name. */}}
+{{- define "holdfast.service.pods" -}}
+{{- $values := (first .).Values }}
+{{- add (get $values (last .)).replicas ($values.compactControlPlane | empty | ternary 0 $values.health.replicas) }}
+{{- end }}
+
+{{- /* The name of the token that a service sends; empty if it has none. */}}
+{{- define "holdfast.service.token" -}}
+{{- get (dict "gateway" "gateway" "region" "service" "failover" "service") . }}
+{{- end }}
+
 {{- define "holdfast.service.config" -}}
 {{- $values := .root.Values }}
 {{- $fullname := include "holdfast.fullname" .root }}
@@ -86,8 +97,8 @@ holdfast:
     {{- if not $values.sites }}
     {{- /* Gateways are omitted, so that scaling them restarts no other pod. They are listed even if they are not ready. */}}
     {{- $redundant := list }}
-    {{- range $service, $replicas := dict "failover" $values.failover.replicas "region" $values.region.replicas }}
-    {{- if gt (add $replicas ($values.compactControlPlane | empty | ternary 0 $values.health.replicas)) 1 }}{{ $redundant = append $redundant $service }}{{ end }}
+    {{- range $service := list "failover" "region" }}
+    {{- if gt (include "holdfast.service.pods" (list $.root $service) | int) 1 }}{{ $redundant = append $redundant $service }}{{ end }}
     {{- end }}
     liveness:
       redundant: {{ toJson $redundant }}
@@ -119,7 +130,7 @@ holdfast:
 
 {{- /* The application.yaml of a service. */}}
 {{- define "holdfast.service.settings" -}}
-{{- $token := get (dict "gateway" "gateway" "region" "service" "failover" "service") .component }}
+{{- $token := include "holdfast.service.token" .component }}
 {{- $credentials := include "holdfast.credentialsConfig" (dict "root" .root "token" $token "extraTokens" .root.Values.auth.tokens) | fromYaml }}
 {{- $https := include "holdfast.service.httpsConfig" . | fromYaml }}
 {{- mustMergeOverwrite $credentials $https (include "holdfast.service.config" . | fromYaml) (.values.config | default dict) | toYaml }}
@@ -299,11 +310,11 @@ volumes:
 {{- $port := get $ports $component }}
 {{- $service := dict "root" $ "workload" $workload "component" $component "values" $values "port" $port "certificate" $component }}
 {{- $isCompact := and $.Values.compactControlPlane (eq $component "health") }}
-{{- $token := get (dict "gateway" "gateway" "region" "service" "failover" "service") $component }}
+{{- $token := include "holdfast.service.token" $component }}
 {{- $config := include "holdfast.service.settings" $service }}
 {{- $image := print $component "-service" }}
 {{- if $isCompact }}
-  {{- $token = "service" }}
+  {{- $token = include "holdfast.service.token" "failover" }}
   {{- $config = include "holdfast.service.compactSettings" $ | trim }}
   {{- $image = "control-plane" }}
 {{- end }}

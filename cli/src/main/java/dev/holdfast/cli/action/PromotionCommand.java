@@ -6,7 +6,6 @@ import dev.holdfast.cli.exit.ExitCode;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.Session;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -41,16 +40,22 @@ abstract class PromotionCommand extends StartCommand {
             description = "Proceed only if this node is the primary. Otherwise, change nothing and exit with 0.")
     private @Nullable String source;
 
+    private @Nullable JsonNode primaryRecord;
+
     PromotionCommand(Session session) {
         super(session);
     }
 
     /** Returns the path of an action on the cluster or the store. */
     final ApiPath pathOf(String action) {
+        return isStore() ? ApiPath.of("store", action) : ResourceKind.CLUSTER.path(cluster, action);
+    }
+
+    private boolean isStore() {
         if (store != cluster.isEmpty()) {
             throw CommandException.usage("specify either CLUSTER or --store");
         }
-        return store ? ApiPath.of("store", action) : ResourceKind.CLUSTER.path(cluster, action);
+        return store;
     }
 
     /** Returns "the store", or a text such as "cluster db". */
@@ -58,28 +63,36 @@ abstract class PromotionCommand extends StartCommand {
         return store ? "the store" : "cluster " + cluster;
     }
 
-    /** Pins the epoch, so that a primary that has changed in the meantime is not replaced. */
     @Override
     final Optional<String> findReasonToSkip() {
         if (source == null) {
             return Optional.empty();
         }
-        ApiPath clusterPath = pathOf("primary");
-        JsonNode current = session.api().get(store ? ApiPath.of("store") : clusterPath);
-        if (!current.hasNonNull("primary")) {
-            throw new CommandException(ExitCode.REJECTED, owner() + " has no primary that Holdfast manages");
-        }
-        if (!Json.text(current, "primary").equals(source)) {
-            return Optional.of(
-                    "The primary of " + owner() + " is " + Json.text(current, "primary") + "; nothing to do.");
-        }
-        epoch = Objects.requireNonNullElse(epoch, current.path("epoch").asLong());
-        return Optional.empty();
+        String primary = Json.text(primaryRecord(), "primary");
+        return primary.equals(source)
+                ? Optional.empty()
+                : Optional.of("The primary of " + owner() + " is " + primary + "; nothing to do.");
     }
 
+    /** With {@code --from}, pins the epoch, so that a primary that has changed in the meantime is not replaced. */
     @Override
     ObjectNode body() {
-        return Json.object().put("target", target).put("epoch", epoch).put("reason", reason);
+        ObjectNode body =
+                Json.object().put("target", target).put("epoch", epoch).put("reason", reason);
+        return epoch == null && source != null
+                ? body.set("epoch", primaryRecord().path("epoch"))
+                : body;
+    }
+
+    /** Reads the record only once. */
+    private JsonNode primaryRecord() {
+        if (primaryRecord == null) {
+            primaryRecord = session.api().get(isStore() ? ApiPath.of("store") : pathOf("primary"));
+        }
+        if (!primaryRecord.hasNonNull("primary")) {
+            throw new CommandException(ExitCode.REJECTED, owner() + " has no primary that Holdfast manages");
+        }
+        return primaryRecord;
     }
 
     @Override

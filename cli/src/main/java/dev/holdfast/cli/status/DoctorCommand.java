@@ -94,7 +94,7 @@ public final class DoctorCommand implements Callable<Integer> {
                         ? "No risks found."
                         : findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
         if (bundle != null) {
-            writeBundle(api, bundle, Map.of("doctor", document, "status", status));
+            writeBundle(api, bundle, document, status);
         }
         boolean healthy =
                 findings.stream().allMatch(finding -> finding.severity().compareTo(Finding.Severity.WARNING) >= 0);
@@ -102,10 +102,12 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** Reads only what the scope {@code read} allows, in which the API masks all secrets. */
-    private void writeBundle(ApiClient api, Path file, Map<String, JsonNode> known) {
-        ObjectNode parts = Json.object().setAll(known);
+    private void writeBundle(ApiClient api, Path file, JsonNode findings, JsonNode status) {
+        ObjectNode parts = Json.object().set("doctor", findings).set("status", status);
         Details details = new Details();
+        Finding.INSTALLATION_DETAILS.stream().filter(status::has).forEach(name -> parts.set(name, status.get(name)));
         Stream.of("processes", "store", "observers", "region-matrix")
+                .filter(name -> !parts.has(name))
                 .forEach(name -> details.add(parts, name, () -> api.get(ApiPath.of(name))));
         Map<String, Integer> lists = new TreeMap<>(Map.of("journal", BUNDLE_EVENTS, "availability", Integer.MAX_VALUE));
         Stream.of(ResourceKind.values())
