@@ -11,7 +11,8 @@ holdfast_address: ""
 holdfast_name: ""
 
 # Publishes the healthy gateways as holdfast_name instead of using a floating address. See
-# docs/guides/endpoint-publication.md. {server: ns.example.org, zone: example.org, key_name: holdfast, secret: BASE64}
+# docs/guides/endpoint-publication.md. {server: ns.example.org, zone: example.org, key_name: holdfast, secret: BASE64},
+# and optionally a port.
 holdfast_dns: {}
 
 # Required. A repository as in docs/guides/backups.md, such as {s3: {...}}, or {directory: PATH} on storage that all

@@ -71,6 +71,11 @@ public final class ControlApi {
         return new ControlApi("https://" + address, token, http);
     }
 
+    /** Returns the client, which trusts the installation's authority. */
+    HttpClient http() {
+        return http;
+    }
+
     /** Returns the environment variables that point the {@code holdfast} command at this API. */
     public Map<String, String> commandEnvironment() {
         return Map.of("HOLDFAST_SERVER", baseUrl, "HOLDFAST_TOKEN", token);

@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend;
 
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -28,6 +29,7 @@ public final class OpenLoopLoad implements AutoCloseable {
     /** A run is invalid if the machine was too busy to send this fraction of the requests. */
     private static final double MIN_SENT_FRACTION = 0.98;
 
+    private final HttpClient client;
     private final long intervalNanos;
     private final List<HttpRequest> requests;
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
@@ -36,7 +38,8 @@ public final class OpenLoopLoad implements AutoCloseable {
     private final Thread pacer;
     private volatile boolean stopped;
 
-    private OpenLoopLoad(List<String> gateways, int rate) {
+    private OpenLoopLoad(List<String> gateways, int rate, HttpClient client) {
+        this.client = client;
         this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate;
         this.requests = gateways.stream()
                 .map(gateway ->
@@ -65,7 +68,11 @@ public final class OpenLoopLoad implements AutoCloseable {
      * its connection fails or there is no response within an equal share of the timeout. Error responses are final.
      */
     public static OpenLoopLoad start(List<String> gateways, int rate) {
-        OpenLoopLoad load = new OpenLoopLoad(gateways, rate);
+        return start(gateways, rate, Http.CLIENT);
+    }
+
+    static OpenLoopLoad start(List<String> gateways, int rate, HttpClient client) {
+        OpenLoopLoad load = new OpenLoopLoad(gateways, rate, client);
         load.pacer.start();
         return load;
     }
@@ -133,8 +140,8 @@ public final class OpenLoopLoad implements AutoCloseable {
     }
 
     private CompletableFuture<HttpResponse<String>> attempt(long number, int retries) {
-        CompletableFuture<HttpResponse<String>> response = Http.CLIENT
-                .sendAsync(requests.get(Math.floorMod(number, requests.size())), BodyHandlers.ofString())
+        CompletableFuture<HttpResponse<String>> response = client.sendAsync(
+                        requests.get(Math.floorMod(number, requests.size())), BodyHandlers.ofString())
                 .orTimeout(TIMEOUT.toMillis() / requests.size(), TimeUnit.MILLISECONDS);
         return retries == 0 ? response : response.exceptionallyCompose(_ -> attempt(number + 1, retries - 1));
     }

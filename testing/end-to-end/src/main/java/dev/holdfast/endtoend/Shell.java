@@ -16,8 +16,15 @@ public final class Shell {
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private final Map<String, String> environment;
+    private final Duration timeout;
 
     public Shell(Map<String, String> environment) {
+        this(environment, TIMEOUT);
+    }
+
+    /** @param timeout for each command */
+    public Shell(Map<String, String> environment, Duration timeout) {
+        this.timeout = timeout;
         this.environment = Map.copyOf(environment);
     }
 
@@ -65,7 +72,7 @@ public final class Shell {
             builder.environment().putAll(environment);
             Process process = builder.start();
             process.getOutputStream().close();
-            if (!process.waitFor(TIMEOUT)) {
+            if (!process.waitFor(timeout)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
                 throw new IOException(command + " timed out: " + Files.readString(errors));

@@ -64,9 +64,16 @@ public final class WriteTraffic implements AutoCloseable {
      *
      * @param gateway the listener that routes connections to the current primary
      * @param servers the servers by node name
-     * @param password the password of the superuser {@code holdfast}
+     * @param password the password of the application, or else of the superuser {@code holdfast}
+     * @param application the name of a role, and of the database that it owns
      */
-    public record Target(InetSocketAddress gateway, Map<String, Server> servers, String password) {
+    public record Target(
+            InetSocketAddress gateway, Map<String, Server> servers, String password, Optional<String> application) {
+
+        /** Returns a target on which the superuser creates a role for the writers. */
+        public Target(InetSocketAddress gateway, Map<String, Server> servers, String password) {
+            this(gateway, servers, password, Optional.empty());
+        }
 
         public Target {
             servers = Map.copyOf(servers);
@@ -147,11 +154,12 @@ public final class WriteTraffic implements AutoCloseable {
             boolean userExists = statement
                     .executeQuery("SELECT 1 FROM pg_roles WHERE rolname = '" + USER + "'")
                     .next();
-            if (!userExists) {
+            if (!userExists && target.application().isEmpty()) {
                 String password = statement.enquoteLiteral(target.password());
                 statement.execute("CREATE ROLE " + USER + " LOGIN PASSWORD " + password);
             }
-            statement.execute("GRANT SELECT, INSERT ON public.traffic TO " + USER);
+            statement.execute("GRANT SELECT, INSERT ON public.traffic TO "
+                    + target.application().orElse(USER));
         }
         for (int writer = 1; writer <= WRITERS; writer++) {
             String name = "gateway-" + writer;
@@ -187,8 +195,8 @@ public final class WriteTraffic implements AutoCloseable {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setServerNames(new String[] {address.getHostString()});
         database.setPortNumbers(new int[] {address.getPort()});
-        database.setDatabaseName("postgres");
-        database.setUser(user);
+        database.setDatabaseName(target.application().orElse("postgres"));
+        database.setUser(target.application().orElse(user));
         database.setPassword(target.password());
         database.setLoginTimeout(CONNECT_TIMEOUT_SECONDS);
         database.setSocketTimeout(SOCKET_TIMEOUT_SECONDS);

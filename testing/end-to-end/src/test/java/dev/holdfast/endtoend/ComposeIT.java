@@ -60,6 +60,19 @@ class ComposeIT {
                             .asString())
                     .isEqualTo("COMPLETED");
             restoreDroppedTable(second);
+
+            second.underLoad("change the layout", () -> {
+                shell.run(UP.replace(" up", " -f docker-compose.yml -f deploy/compose/compact.yaml up")
+                        + " --remove-orphans");
+                assertThat(shell.run("docker compose ps --format '{{.Image}}'"))
+                        .contains("control-plane")
+                        .doesNotContain("failover-service", "health-service", "region-service");
+                String primary = second.database().primaryNode();
+                second.awaitHealthy();
+                second.database().switchover();
+                second.database().awaitPrimaryReplaced(primary, Installation.TIMEOUT);
+                shell.run(UP);
+            });
         } finally {
             System.out.println(shell.attempt("docker compose logs --tail 200").output());
             shell.run("docker compose down --volumes --timeout 0");
