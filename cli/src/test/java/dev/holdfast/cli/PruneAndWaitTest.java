@@ -61,6 +61,21 @@ class PruneAndWaitTest {
     }
 
     @Test
+    void removesAZoneAfterItsNodesHaveMoved() {
+        cli.input = "{kind: Region, id: main, spec: {zones: [a, c]}}\n---\n" + DATABASE;
+        cli.on("GET /regions/main", "{'spec': {'zones': ['a', 'b']}}")
+                .on("PUT /regions/main", "{}")
+                .on("PUT /clusters/db", "{}");
+
+        cli.run("apply -f -").assertExit(ExitCode.OK);
+
+        assertThat(cli.requests)
+                .filteredOn(request -> request.target().startsWith("PUT"))
+                .extracting(TestRun.Request::body)
+                .containsExactly("{'zones':['a','c','b']}", "{}", "{'zones':['a','c']}");
+    }
+
+    @Test
     void doesNotConfirmTheDeletionIfTheSuccessorIsInvalid() {
         cli.input = NEWS + "\n---\n" + DATABASE;
         cli.on(OWNED, "{'items': [{'kind': 'cluster', 'id': 'blog'}]}")

@@ -24,6 +24,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Creates or replaces resources. */
 @Command(
@@ -128,13 +130,26 @@ public final class ApplyCommand implements Callable<Integer> {
         Pruner pruner = new Pruner(apis, manifests, overrides(), dryRun.isEnabled());
         List<Change> changes = new ArrayList<>();
 
-        // A new cluster may need a new region, and the route or port of an old cluster. An old region must be empty.
+        // A new cluster may need a new region, and the route or port of an old cluster. An old region or zone must be
+        // empty.
         Map<Boolean, List<Manifest>> isRegion = manifests.stream()
                 .collect(Collectors.partitioningBy(manifest -> manifest.kind() == ResourceKind.REGION));
-        isRegion.getOrDefault(true, List.of()).forEach(manifest -> apply(manifest, apis, waiter, changes));
+        List<Manifest> losingZones = new ArrayList<>();
+        for (Manifest region : isRegion.getOrDefault(true, List.of())) {
+            Optional<Manifest> interim = prune || manifests.size() > 1
+                    ? withOldZones(region, apis.apply(ResourceKind.REGION), waiter)
+                    : Optional.empty();
+            if (interim.isEmpty()) {
+                apply(region, apis, waiter, changes);
+            } else if (apply(interim.get(), apis, waiter, new ArrayList<>())) {
+                losingZones.add(
+                        new Manifest(region.kind(), region.id(), Optional.empty(), region.spec(), region.source()));
+            }
+        }
         prune(ResourceKind.DR_PLAN, pruner, waiter);
         prune(ResourceKind.CLUSTER, pruner, waiter);
         isRegion.getOrDefault(false, List.of()).forEach(manifest -> apply(manifest, apis, waiter, changes));
+        losingZones.forEach(manifest -> apply(manifest, apis, waiter, changes));
         prune(ResourceKind.REGION, pruner, waiter);
 
         // The result is already known after an error, and waiting would only delay it.
@@ -156,7 +171,24 @@ public final class ApplyCommand implements Callable<Integer> {
                 takeOwnership);
     }
 
-    private void apply(Manifest manifest, Function<ResourceKind, ApiClient> apis, Waiter waiter, List<Change> changes) {
+    /** Returns the manifest with the region's current zones added, or empty if it removes none. */
+    private static Optional<Manifest> withOldZones(Manifest region, ApiClient api, Waiter waiter) {
+        if (!(region.spec().deepCopy() instanceof ObjectNode spec && spec.path("zones") instanceof ArrayNode zones)) {
+            return Optional.empty();
+        }
+        List<JsonNode> removed = waiter.retry(() -> api.find(region.kind().path(region.id()))).stream()
+                .flatMap(live -> live.at("/spec/zones").valueStream())
+                .filter(zone -> zones.valueStream().noneMatch(zone::equals))
+                .toList();
+        zones.addAll(removed);
+        return removed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Manifest(region.kind(), region.id(), region.version(), spec, region.source()));
+    }
+
+    /** Returns whether the server accepted the manifest. */
+    private boolean apply(
+            Manifest manifest, Function<ResourceKind, ApiClient> apis, Waiter waiter, List<Change> changes) {
         Change change;
         try {
             change = waiter.retry(
@@ -166,11 +198,11 @@ public final class ApplyCommand implements Callable<Integer> {
             CommandException failure = Change.failure(manifest, e, isInconclusive);
             reportOrStop(isInconclusive ? inconclusive(failure) : failure);
             suggestRemoval(manifest.kind(), manifest.id(), e);
-            return;
+            return false;
         }
         if (change.conflict().isPresent()) {
             report(new CommandException(ExitCode.REJECTED, change.conflict().get()));
-            return;
+            return false;
         }
         changes.add(change);
         if (!change.isUnchanged()) {
@@ -180,6 +212,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 session.terminal(),
                 manifest.kind().toDocument(change.after()),
                 () -> Removals.report(dryRun.label(change.summary()), change.removals()));
+        return true;
     }
 
     private void prune(ResourceKind kind, Pruner pruner, Waiter waiter) {
@@ -228,7 +261,7 @@ public final class ApplyCommand implements Callable<Integer> {
         if (owner != null && Pruner.KINDS.contains(kind) && REMOVAL_PROBLEMS.contains(rejection.problemCode())) {
             session.terminal()
                     .note("  If this is intended, list " + id + " in --allow-removals: confirmRemovals in the Helm"
-                            + " chart, or CONFIRM_REMOVALS with Compose.");
+                            + " chart, CONFIRM_REMOVALS with Compose, or holdfast_confirm_removals with Ansible.");
         }
     }
 
