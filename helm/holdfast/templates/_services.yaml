@@ -89,6 +89,12 @@ holdfast:
         {{- range list "region" "failover" }}
         - {{ include "holdfast.serviceUrl" (dict "root" $.root "component" .) }}
         {{- end }}
+    {{- with $values.kubernetes.region }}
+    kubernetes:
+      regions:
+        {{ quote . }}:
+          namespace: {{ $values.kubernetes.namespace | default $namespace | quote }}
+    {{- end }}
   {{- end }}
   {{- if eq .component "failover" }}
   failover:
@@ -118,13 +124,6 @@ holdfast:
     {{- end }}
     nodes:
       {{- include "holdfast.storeNodes" .root | nindent 6 }}
-  {{- end }}
-  {{- if and (eq .component "region") $values.kubernetes.region }}
-  region:
-    kubernetes:
-      regions:
-        {{ quote $values.kubernetes.region }}:
-          namespace: {{ $values.kubernetes.namespace | default $namespace | quote }}
   {{- end }}
 {{- end }}
 

@@ -110,6 +110,12 @@ class HelmValuesIT {
     }
 
     @Test
+    void reservesTheControlServicesAddressesInAKubernetesRegion() throws Exception {
+        assertThat(render(TEMPLATE + "--set kubernetes.namespace=workloads"))
+                .contains("reserved-urls:", "namespace: workloads");
+    }
+
+    @Test
     void givesEachServiceOfTheCompactControlPlaneItsOwnCertificate() throws Exception {
         assertThat(render(TEMPLATE + "-f helm/holdfast/values-small.yaml"))
                 .contains("example/control-plane:", "secretName: holdfast-tls-failover")
