@@ -8,7 +8,6 @@ import dev.holdfast.api.agent.ReportUpdate;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -98,19 +97,24 @@ final class ReportStreamer implements ApplicationListener<ContextClosedEvent> {
     private final class Check {
 
         private final ServerStatus status;
-        private Optional<AgentReport> built = Optional.empty();
+        private @Nullable ReportUpdate first;
 
         private Check(ServerStatus status) {
             this.status = status;
         }
 
-        synchronized ReportUpdate updateOf(AgentReport previous) {
-            if (built.isPresent() && built.get().sequence() > previous.sequence()) {
-                return ReportUpdate.of(built.get());
+        /** Waits only for the first stream, so that a slow server does not delay each stream more than the last. */
+        ReportUpdate updateOf(AgentReport previous) {
+            synchronized (this) {
+                if (first == null) {
+                    first = reports.update(previous, status);
+                    return first;
+                }
+                if (first.report().isPresent() && first.sequence() > previous.sequence()) {
+                    return first;
+                }
             }
-            ReportUpdate update = reports.update(previous, status);
-            built = update.report();
-            return update;
+            return reports.update(previous, status);
         }
     }
 
