@@ -40,6 +40,9 @@ holdfast_https_key: ""
 holdfast_control_settings: {}
 holdfast_gateway_settings: {}
 
+# How long a run waits for new databases, their first backups and changed parameters. The changes continue afterward.
+holdfast_apply_timeout: 15m
+
 # The region of all hosts.
 holdfast_region: main
 

@@ -13,7 +13,9 @@
     holdfast_awaited: "{{ holdfast_units | rejectattr('switchover', 'defined') | product([inventory_hostname]) }}"
 
 - name: Apply the declarations, and wait for the first backups
-  ansible.builtin.command: holdfast apply --filename /etc/holdfast/declarations.yaml --owner ansible --wait
+  ansible.builtin.command: >-
+    holdfast apply --filename /etc/holdfast/declarations.yaml --owner ansible --wait --timeout {{ holdfast_apply_timeout }}
+    --allow-removals={{ holdfast_confirm_removals | default('') | quote }}
   environment: "{{ holdfast_cli_environment }}"
   run_once: true
   register: holdfast_applied
@@ -28,6 +30,17 @@
   run_once: true
   environment: "{{ holdfast_cli_environment }}"
   block:
+    - name: Wait until the DNS server has the gateways' addresses
+      ansible.builtin.uri:
+        url: "{{ holdfast_cli_environment.HOLDFAST_SERVER }}/api/v1/clusters/gateways/publication"
+        ca_path: /etc/holdfast/ca.crt
+        headers: {Authorization: "Bearer {{ lookup('ansible.builtin.file', holdfast_secrets ~ '/admin-token') }}"}
+      register: holdfast_publication
+      until: holdfast_publication.json.providers[0].state | default('') == 'IN_EFFECT'
+      retries: 30
+      delay: 2
+      when: holdfast_dns | length > 0
+
     - name: Restore the first backup of each new database into a scratch server
       ansible.builtin.command: holdfast verify {{ item }} --wait
       changed_when: true

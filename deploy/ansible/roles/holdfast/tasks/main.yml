@@ -30,3 +30,7 @@
 - name: Run keepalived
   ansible.builtin.import_tasks: keepalived.yml
   when: holdfast_address | length > 0
+
+- name: Give up a former floating address
+  ansible.builtin.systemd_service: {name: keepalived, state: stopped, enabled: false}
+  when: holdfast_address | length == 0 and '/etc/holdfast/check-network' in holdfast_present

@@ -49,6 +49,8 @@ class AnsibleIT {
     private final List<HttpServer> webNodes = new ArrayList<>();
     private Path directory;
     private AnsibleHosts hosts;
+
+    @SuppressWarnings("NullAway.Init") // The test of the installation sets it.
     private ControlApi control;
 
     @BeforeAll
@@ -243,6 +245,9 @@ class AnsibleIT {
             eventually()
                     .untilAsserted(
                             () -> assertThat(hosts.shell().run(lookup).lines()).hasSize(4));
+            for (String host : hosts.names()) {
+                assertThat(hosts.on(host, "ip address")).doesNotContain(ADDRESS + "/");
+            }
 
             hosts.cut("host-3");
 
