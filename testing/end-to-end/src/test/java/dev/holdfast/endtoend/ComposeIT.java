@@ -71,6 +71,7 @@ class ComposeIT {
                 second.awaitHealthy();
                 second.database().switchover();
                 second.database().awaitPrimaryReplaced(primary, Installation.TIMEOUT);
+                second.awaitHealthy();
                 shell.run(UP);
             });
         } finally {
