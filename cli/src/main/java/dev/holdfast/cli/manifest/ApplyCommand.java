@@ -176,7 +176,17 @@ public final class ApplyCommand implements Callable<Integer> {
         if (!(region.spec().deepCopy() instanceof ObjectNode spec && spec.path("zones") instanceof ArrayNode zones)) {
             return Optional.empty();
         }
-        List<JsonNode> removed = waiter.retry(() -> api.find(region.kind().path(region.id()))).stream()
+        Optional<JsonNode> current;
+        try {
+            current = waiter.retry(() -> api.find(region.kind().path(region.id())));
+        } catch (CommandException e) {
+            if (e.exitCode() == ExitCode.REJECTED) {
+                // The attempt to apply the manifest reports this, and continues with the others.
+                return Optional.empty();
+            }
+            throw e;
+        }
+        List<JsonNode> removed = current.stream()
                 .flatMap(live -> live.at("/spec/zones").valueStream())
                 .filter(zone -> zones.valueStream().noneMatch(zone::equals))
                 .toList();
