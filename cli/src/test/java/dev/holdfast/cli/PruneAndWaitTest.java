@@ -64,6 +64,7 @@ class PruneAndWaitTest {
     void removesAZoneAfterItsNodesHaveMoved() {
         cli.input = "{kind: Region, id: main, spec: {zones: [a, c]}}\n---\n" + DATABASE;
         cli.on("GET /regions/main", "{'spec': {'zones': ['a', 'b']}}")
+                .on("PUT /regions/main", 409, "{'title': 'In use', 'code': 'zone-in-use'}")
                 .on("PUT /regions/main", "{}")
                 .on("PUT /clusters/db", "{}");
 
@@ -72,7 +73,7 @@ class PruneAndWaitTest {
         assertThat(cli.requests)
                 .filteredOn(request -> request.target().startsWith("PUT"))
                 .extracting(TestRun.Request::body)
-                .containsExactly("{'zones':['a','c','b']}", "{}", "{'zones':['a','c']}");
+                .containsExactly("{'zones':['a','c']}", "{'zones':['a','c','b']}", "{}", "{'zones':['a','c']}");
     }
 
     @Test

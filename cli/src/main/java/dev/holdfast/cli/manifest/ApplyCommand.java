@@ -25,7 +25,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Creates or replaces resources. */
 @Command(
@@ -130,26 +129,27 @@ public final class ApplyCommand implements Callable<Integer> {
         Pruner pruner = new Pruner(apis, manifests, overrides(), dryRun.isEnabled());
         List<Change> changes = new ArrayList<>();
 
-        // A new cluster may need a new region, and the route or port of an old cluster. An old region or zone must be
-        // empty.
+        // A new cluster may need a new region, and the route or port of an old cluster. An old region or zone
+        // must be empty.
         Map<Boolean, List<Manifest>> isRegion = manifests.stream()
                 .collect(Collectors.partitioningBy(manifest -> manifest.kind() == ResourceKind.REGION));
+        List<Manifest> others = isRegion.getOrDefault(false, List.of());
         List<Manifest> losingZones = new ArrayList<>();
         for (Manifest region : isRegion.getOrDefault(true, List.of())) {
-            Optional<Manifest> interim = prune || manifests.size() > 1
-                    ? withOldZones(region, apis.apply(ResourceKind.REGION), waiter)
-                    : Optional.empty();
-            if (interim.isEmpty()) {
-                apply(region, apis, waiter, changes);
-            } else if (apply(interim.get(), apis, waiter, new ArrayList<>())) {
-                losingZones.add(
-                        new Manifest(region.kind(), region.id(), Optional.empty(), region.spec(), region.source()));
+            try {
+                submit(region, apis, waiter).ifPresent(changes::add);
+            } catch (CommandException e) {
+                if (e.problemCode().equals("zone-in-use") && (prune || !others.isEmpty())) {
+                    addZones(region, apis, waiter).ifPresent(losingZones::add);
+                } else {
+                    reject(region, e);
+                }
             }
         }
         prune(ResourceKind.DR_PLAN, pruner, waiter);
         prune(ResourceKind.CLUSTER, pruner, waiter);
-        isRegion.getOrDefault(false, List.of()).forEach(manifest -> apply(manifest, apis, waiter, changes));
-        losingZones.forEach(manifest -> apply(manifest, apis, waiter, changes));
+        others.forEach(manifest -> apply(manifest, apis, waiter).ifPresent(changes::add));
+        losingZones.forEach(manifest -> apply(manifest, apis, waiter).ifPresent(changes::add));
         prune(ResourceKind.REGION, pruner, waiter);
 
         // The result is already known after an error, and waiting would only delay it.
@@ -171,50 +171,44 @@ public final class ApplyCommand implements Callable<Integer> {
                 takeOwnership);
     }
 
-    /** Returns the manifest with the region's current zones added, or empty if it removes none. */
-    private static Optional<Manifest> withOldZones(Manifest region, ApiClient api, Waiter waiter) {
-        if (!(region.spec().deepCopy() instanceof ObjectNode spec && spec.path("zones") instanceof ArrayNode zones)) {
-            return Optional.empty();
-        }
-        Optional<JsonNode> current;
-        try {
-            current = waiter.retry(() -> api.find(region.kind().path(region.id())));
-        } catch (CommandException e) {
-            if (e.exitCode() == ExitCode.REJECTED) {
-                // The attempt to apply the manifest reports this, and continues with the others.
-                return Optional.empty();
-            }
-            throw e;
-        }
-        List<JsonNode> removed = current.stream()
-                .flatMap(live -> live.at("/spec/zones").valueStream())
+    /** Applies the manifest of a region without removing a zone, and returns what remains to be applied. */
+    private Optional<Manifest> addZones(Manifest region, Function<ResourceKind, ApiClient> apis, Waiter waiter) {
+        JsonNode live =
+                waiter.retry(() -> apis.apply(region.kind()).get(region.kind().path(region.id())));
+        JsonNode spec = region.spec().deepCopy();
+        ArrayNode zones = spec.withArrayProperty("zones");
+        zones.addAll(live.at("/spec/zones")
+                .valueStream()
                 .filter(zone -> zones.valueStream().noneMatch(zone::equals))
-                .toList();
-        zones.addAll(removed);
-        return removed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Manifest(region.kind(), region.id(), region.version(), spec, region.source()));
+                .toList());
+        return apply(new Manifest(region.kind(), region.id(), region.version(), spec, region.source()), apis, waiter)
+                .map(_ -> new Manifest(region.kind(), region.id(), Optional.empty(), region.spec(), region.source()));
     }
 
-    /** Returns whether the server accepted the manifest. */
-    private boolean apply(
-            Manifest manifest, Function<ResourceKind, ApiClient> apis, Waiter waiter, List<Change> changes) {
-        Change change;
+    /** Returns empty, after reporting the reason, if the manifest is rejected. */
+    private Optional<Change> apply(Manifest manifest, Function<ResourceKind, ApiClient> apis, Waiter waiter) {
         try {
-            change = waiter.retry(
-                    () -> Change.submit(apis.apply(manifest.kind()), manifest, overrides(), dryRun.isEnabled()));
+            return submit(manifest, apis, waiter);
         } catch (CommandException e) {
-            boolean isInconclusive = isInconclusive(e, manifest.spec());
-            CommandException failure = Change.failure(manifest, e, isInconclusive);
-            reportOrStop(isInconclusive ? inconclusive(failure) : failure);
-            suggestRemoval(manifest.kind(), manifest.id(), e);
-            return false;
+            reject(manifest, e);
+            return Optional.empty();
         }
+    }
+
+    private void reject(Manifest manifest, CommandException error) {
+        boolean isInconclusive = isInconclusive(error, manifest.spec());
+        CommandException failure = Change.failure(manifest, error, isInconclusive);
+        reportOrStop(isInconclusive ? inconclusive(failure) : failure);
+        suggestRemoval(manifest.kind(), manifest.id(), error);
+    }
+
+    private Optional<Change> submit(Manifest manifest, Function<ResourceKind, ApiClient> apis, Waiter waiter) {
+        Change change = waiter.retry(
+                () -> Change.submit(apis.apply(manifest.kind()), manifest, overrides(), dryRun.isEnabled()));
         if (change.conflict().isPresent()) {
             report(new CommandException(ExitCode.REJECTED, change.conflict().get()));
-            return false;
+            return Optional.empty();
         }
-        changes.add(change);
         if (!change.isUnchanged()) {
             previewed.add(manifest.id());
         }
@@ -222,7 +216,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 session.terminal(),
                 manifest.kind().toDocument(change.after()),
                 () -> Removals.report(dryRun.label(change.summary()), change.removals()));
-        return true;
+        return Optional.of(change);
     }
 
     private void prune(ResourceKind kind, Pruner pruner, Waiter waiter) {

@@ -369,7 +369,8 @@ class ArchiveOnPostgresIT {
             a.execute(1, 1, new CommandAction.Create());
             b.execute(1, 1, a.followAction());
             a.sql("ALTER FUNCTION pg_database_size(oid) RENAME TO actual_database_size");
-            a.sql("CREATE FUNCTION pg_catalog.pg_database_size(oid) RETURNS bigint LANGUAGE sql RETURN 1::bigint << 60");
+            a.sql(
+                    "CREATE FUNCTION pg_catalog.pg_database_size(oid) RETURNS bigint LANGUAGE sql RETURN 1::bigint << 60");
 
             CommandResponse response = b.api()
                     .execute(b.command(
