@@ -77,6 +77,23 @@ class PruneAndWaitTest {
     }
 
     @Test
+    void keepsAZoneIfTheRegionChangesWhileItsNodesMove() {
+        cli.input = "{kind: Region, id: main, version: 1, spec: {zones: [a]}}\n---\n" + DATABASE;
+        String original = "{'version': 1, 'spec': {'zones': ['a', 'b']}}";
+        cli.on("GET /regions/main", original)
+                .on("GET /regions/main", original)
+                .on("GET /regions/main", original)
+                .on("GET /regions/main", "{'version': 3, 'spec': {'zones': ['a', 'b', 'c']}}")
+                .on("PUT /regions/main", 409, "{'title': 'In use', 'code': 'zone-in-use'}")
+                .on("PUT /regions/main", "{'version': 2}")
+                .on("PUT /regions/main?dryRun=true", "{'version': 4}")
+                .on("PUT /clusters/db", "{}");
+
+        assertThat(cli.run("apply -f -").assertExit(ExitCode.REJECTED).err())
+                .contains("has changed since version 2 and is now at version 3");
+    }
+
+    @Test
     void doesNotConfirmTheDeletionIfTheSuccessorIsInvalid() {
         cli.input = NEWS + "\n---\n" + DATABASE;
         cli.on(OWNED, "{'items': [{'kind': 'cluster', 'id': 'blog'}]}")

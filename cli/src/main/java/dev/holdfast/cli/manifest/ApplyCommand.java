@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -135,16 +136,9 @@ public final class ApplyCommand implements Callable<Integer> {
                 .collect(Collectors.partitioningBy(manifest -> manifest.kind() == ResourceKind.REGION));
         List<Manifest> others = isRegion.getOrDefault(false, List.of());
         List<Manifest> losingZones = new ArrayList<>();
+        boolean mayEmptyZones = prune || !others.isEmpty();
         for (Manifest region : isRegion.getOrDefault(true, List.of())) {
-            try {
-                submit(region, apis, waiter).ifPresent(changes::add);
-            } catch (CommandException e) {
-                if (e.problemCode().equals("zone-in-use") && (prune || !others.isEmpty())) {
-                    addZones(region, apis, waiter).ifPresent(losingZones::add);
-                } else {
-                    reject(region, e);
-                }
-            }
+            applyRegion(region, mayEmptyZones, losingZones::add, apis, waiter).ifPresent(changes::add);
         }
         prune(ResourceKind.DR_PLAN, pruner, waiter);
         prune(ResourceKind.CLUSTER, pruner, waiter);
@@ -171,6 +165,25 @@ public final class ApplyCommand implements Callable<Integer> {
                 takeOwnership);
     }
 
+    /** Passes the region to {@code postponed} if it removes a zone that the later changes may empty. */
+    private Optional<Change> applyRegion(
+            Manifest region,
+            boolean mayEmptyZones,
+            Consumer<Manifest> postponed,
+            Function<ResourceKind, ApiClient> apis,
+            Waiter waiter) {
+        try {
+            return submit(region, apis, waiter);
+        } catch (CommandException e) {
+            if (mayEmptyZones && e.problemCode().equals("zone-in-use")) {
+                addZones(region, apis, waiter).ifPresent(postponed);
+            } else {
+                reject(region, e);
+            }
+            return Optional.empty();
+        }
+    }
+
     /** Applies the manifest of a region without removing a zone, and returns what remains to be applied. */
     private Optional<Manifest> addZones(Manifest region, Function<ResourceKind, ApiClient> apis, Waiter waiter) {
         JsonNode live =
@@ -181,8 +194,9 @@ public final class ApplyCommand implements Callable<Integer> {
                 .valueStream()
                 .filter(zone -> zones.valueStream().noneMatch(zone::equals))
                 .toList());
+        // A dry run leaves the version as it is.
         return apply(new Manifest(region.kind(), region.id(), region.version(), spec, region.source()), apis, waiter)
-                .map(_ -> new Manifest(region.kind(), region.id(), Optional.empty(), region.spec(), region.source()));
+                .map(change -> dryRun.isEnabled() ? region : region.rebasedOn(change.after()));
     }
 
     /** Returns empty, after reporting the reason, if the manifest is rejected. */

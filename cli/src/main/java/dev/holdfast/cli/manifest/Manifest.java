@@ -17,4 +17,9 @@ record Manifest(ResourceKind kind, String id, Optional<Long> version, JsonNode s
     String name() {
         return kind.singular() + "/" + id;
     }
+
+    /** Returns this manifest with the version of {@code resource}. A manifest without a version does not get one. */
+    Manifest rebasedOn(JsonNode resource) {
+        return new Manifest(kind, id, version.map(_ -> resource.path("version").asLong()), spec, source);
+    }
 }
