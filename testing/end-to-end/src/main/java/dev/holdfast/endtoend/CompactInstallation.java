@@ -51,7 +51,7 @@ public final class CompactInstallation implements AutoCloseable {
     private final ProcessSupervisor supervisor;
     private final ControlApi control;
     private final List<ProcessDefinition> processes = new ArrayList<>();
-    private final Map<String, String> serviceEnvironment = new HashMap<>();
+    private final Map<String, String> addedEnvironment = new HashMap<>();
     private Map<String, String> storeEnvironment = Map.of();
     private Function<String, List<String>> agentPrefix = _ -> List.of();
 
@@ -79,9 +79,9 @@ public final class CompactInstallation implements AutoCloseable {
         agentPrefix = prefix;
     }
 
-    /** Gives these variables to the services, if they have not been started yet. */
+    /** Gives these variables to the control plane and the gateway, if they have not been started yet. */
     void addEnvironment(Map<String, String> variables) {
-        serviceEnvironment.putAll(variables);
+        addedEnvironment.putAll(variables);
     }
 
     Ports ports() {
@@ -100,11 +100,10 @@ public final class CompactInstallation implements AutoCloseable {
         supervisor.awaitReady(EmbeddedStore.PROCESS, START_TIMEOUT);
         store.createDatabase();
         storeEnvironment = store.environment();
-        serviceEnvironment.putAll(storeEnvironment);
         CacheTrainer caches = new CacheTrainer(home, data, supervisor, System.out::println);
         Layout layout = new Layout(1, true, true, false);
         Services services =
-                new Services(data, secrets, ports, layout, serviceEnvironment, Http.CLIENT, caches, postgresBinDir);
+                new Services(data, secrets, ports, layout, storeEnvironment, Http.CLIENT, caches, postgresBinDir);
         for (ProcessDefinition process : services.compactProcesses(CompactRuntime.prepare(home, data, false))) {
             if (DatabaseNodes.names().contains(process.name())) {
                 // An argument overrides the quickstart's settings, which are in the environment.
@@ -116,7 +115,7 @@ public final class CompactInstallation implements AutoCloseable {
                         processes.getLast().command()));
             } else {
                 processes.add(process);
-                supervisor.start(process);
+                supervisor.start(withAddedEnvironment(process));
             }
         }
         for (ProcessDefinition process : processes) {
@@ -251,11 +250,22 @@ public final class CompactInstallation implements AutoCloseable {
 
     private ProcessDefinition withCommand(ProcessDefinition process, List<String> start, List<String> end)
             throws IOException {
+        return redefine(process, Stream.concat(start.stream(), end.stream()).toList(), environmentOf("db", process));
+    }
+
+    private ProcessDefinition withAddedEnvironment(ProcessDefinition process) {
+        Map<String, String> environment = new HashMap<>(process.environment());
+        environment.putAll(addedEnvironment);
+        return redefine(process, process.command(), environment);
+    }
+
+    private static ProcessDefinition redefine(
+            ProcessDefinition process, List<String> command, Map<String, String> environment) {
         return new ProcessDefinition(
                 process.name(),
                 process.port(),
-                Stream.concat(start.stream(), end.stream()).toList(),
-                environmentOf("db", process),
+                command,
+                environment,
                 process.log(),
                 process.readiness(),
                 process.autoRestart(),
