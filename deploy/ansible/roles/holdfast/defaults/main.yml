@@ -1,4 +1,4 @@
-# Required. The directory with the Debian packages of a release, on the machine that runs Ansible.
+# Required. The directory with the Debian packages and the command line's archive of a release, on the machine that runs Ansible.
 holdfast_packages: ""
 
 # The directory in which the keys, passwords, tokens and certificates are generated. Back it up.

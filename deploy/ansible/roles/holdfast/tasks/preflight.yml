@@ -6,7 +6,7 @@
     - ["{{ 3 <= holdfast_hosts | length <= 7 }}", "The group holdfast must have three to seven hosts."]
     - ["{{ ansible_play_hosts | sort == holdfast_hosts }}", "Every host of the group holdfast must be reachable; do not use --limit."]
     - ["{{ not ansible_check_mode }}", "--check is not supported. The preflight checks of every run change nothing."]
-    - ["{{ holdfast_packages | length > 0 }}", "holdfast_packages must name the directory with the Debian packages."]
+    - ["{{ holdfast_packages | length > 0 }}", "holdfast_packages must name the directory of a release."]
     - - "{{ (holdfast_address | length > 0) != (holdfast_dns | length > 0) }}"
       - "Set either holdfast_address or holdfast_dns, so that clients have one address."
     - ["{{ holdfast_address is match('([0-9]{1,3}([.][0-9]{1,3}){3})?$') }}", "holdfast_address must be an IPv4 address without a prefix length."]
@@ -68,6 +68,7 @@
   loop:
     - - "{{ versions | length == 1 and holdfast_files | select('search', '/holdfast-(runtime-.*|' ~ holdfast_own_packages | join('|') ~ ')_') | length == 5 }}"
       - "{{ holdfast_packages }} must have the Debian packages of exactly one release (got {{ holdfast_files | map('basename') }})."
+    - ["{{ holdfast_cli_archives | length == 1 }}", "{{ holdfast_packages }} must also have holdfast-cli-VERSION.tar.gz of that release."]
     - ["{{ ports | unique | length == ports | length }}", "Each of holdfast_databases needs its own port and the next, other than 2379 and 2380."]
     - ["{{ ids | unique | length == ids | length }}", "The first labels of the hosts' names must differ (got {{ ids }})."]
     - ["{{ lost | length == 0 }}", "The hosts {{ lost }} run the store and must stay in the inventory. A replacement takes the same name."]

@@ -1,7 +1,18 @@
+- name: Create the directory of the secrets
+  ansible.builtin.file: {path: "{{ item }}", state: directory, mode: "0700"}
+  loop: ["{{ holdfast_secrets }}", "{{ holdfast_secrets }}/scripts"]
+
+- name: Take the scripts from the release  # noqa: command-instead-of-module
+  ansible.builtin.command: >-
+    tar --extract --file {{ holdfast_cli_archives | first | quote }} --directory {{ holdfast_secrets | quote }}/scripts
+    --no-same-owner --strip-components=2 --wildcards */bin/holdfast-generate-*
+  changed_when: false
+
 # The scripts keep what exists. The tasks that copy their files to the hosts report the changes.
 - name: Generate the tokens and passwords
-  ansible.builtin.script:
-    cmd: generate-secrets --cluster {{ holdfast_clusters | map(attribute='id') | join(' --cluster ') }} {{ holdfast_secrets | quote }}
+  ansible.builtin.command:
+    chdir: "{{ holdfast_secrets }}"
+    cmd: sh scripts/holdfast-generate-secrets --cluster {{ holdfast_clusters | map(attribute='id') | join(' --cluster ') }} .
   changed_when: false
 
 - name: Generate the passwords of applications and the keys of backups
@@ -22,10 +33,9 @@
   loop: "{{ holdfast_rotated.files | default([]) | map(attribute='path') }}"
 
 - name: Generate the certificates
-  ansible.builtin.script:
-    cmd: >-
-      generate-certificate {{ (holdfast_secrets ~ '/' ~ item.authority) | quote }} {{ (holdfast_secrets ~ '/' ~ item.directory) | quote }}
-      {{ item.name }} {{ item.hosts | join(' ') }}
+  ansible.builtin.command:
+    chdir: "{{ holdfast_secrets }}"
+    cmd: sh scripts/holdfast-generate-certificate {{ item.authority }} {{ item.directory }} {{ item.name }} {{ item.hosts | join(' ') }}
   changed_when: false
   loop: "{{ lookup('ansible.builtin.template', 'certificates.j2') | from_yaml }}"
   loop_control: {label: "{{ item.directory }}"}

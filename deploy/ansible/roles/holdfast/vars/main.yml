@@ -17,6 +17,7 @@ holdfast_system_packages: >-
      + (['etcd-server', 'etcd-client'] if holdfast_has_store else [])
      + (['keepalived', 'nftables', 'iputils-ping'] if holdfast_address else []) }}
 holdfast_own_packages: [cli, agent, gateway, control-plane]
+holdfast_cli_archives: "{{ query('ansible.builtin.fileglob', (holdfast_packages | expanduser | realpath) ~ '/holdfast-cli-*.tar.gz') }}"
 
 holdfast_ports: "{{ dict(holdfast_databases | zip(holdfast_databases.values() | map(attribute='port'))) }}"
 holdfast_listener_ports: >-

@@ -2,6 +2,7 @@ package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetAddress;
@@ -19,10 +20,12 @@ import java.util.Optional;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.function.Executable;
@@ -43,6 +46,7 @@ class AnsibleIT {
     /** Twelve JVMs start on this machine's cores. */
     private static final Duration TIMEOUT = Duration.ofMinutes(12);
 
+    private static final int INSTALLATION = 2;
     private static final int REQUESTS_PER_SECOND = 5;
     private static final Duration WRITE_INTERVAL = Duration.ofMillis(400);
 
@@ -61,6 +65,13 @@ class AnsibleIT {
         for (int number = 1; number <= 3; number++) {
             hosts.start("host-" + number, "10.77.0.1" + number);
         }
+    }
+
+    @BeforeEach
+    void skipWithoutAnInstallation(TestInfo test) {
+        int order =
+                test.getTestMethod().orElseThrow().getAnnotation(Order.class).value();
+        assumeTrue(order <= INSTALLATION || control != null, "The installation has failed");
     }
 
     @AfterAll
@@ -93,12 +104,11 @@ class AnsibleIT {
     }
 
     @Test
-    @Order(2)
+    @Order(INSTALLATION)
     void installsWithoutARisk() throws Exception {
         hosts.writeInventory(FLOATING + ONE_DATABASE);
 
-        assertThat(hosts.play("install"))
-                .contains("Console: https://" + ADDRESS + ":9000/", "postgresql://db@" + ADDRESS, "No risks found.");
+        String output = hosts.play("install");
 
         control = ControlApi.overTls(
                 ADDRESS + ":9000",
@@ -108,6 +118,8 @@ class AnsibleIT {
                 "/api/v1/clusters/web",
                 "{\"routes\": [{\"pathPrefix\": \"/\"}], \"check\": {\"path\": \"/\"}, \"nodes\": [%s, %s]}"
                         .formatted(startWebNode(1), startWebNode(2)));
+        assertThat(output)
+                .contains("Console: https://" + ADDRESS + ":9000/", "postgresql://db@" + ADDRESS, "No risks found.");
         awaitHealthy();
     }
 
