@@ -50,3 +50,6 @@ holdfast_region: main
 # default route).
 holdfast_zone: ""
 holdfast_host_address: ""
+
+# Runs a task with one SSH request instead of several. Set it to false if sudo has the option requiretty.
+ansible_pipelining: true  # noqa: var-naming[no-role-prefix]

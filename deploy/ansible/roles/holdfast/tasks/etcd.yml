@@ -11,7 +11,7 @@
   block:
     # Before the first run has succeeded, there may be no quorum yet, and the members form a new cluster.
     - name: Check whether the other members have a quorum
-      ansible.builtin.command: etcdctl get --count-only --write-out=json /holdfast
+      ansible.builtin.command: etcdctl get --keys-only /holdfast
       register: holdfast_etcd_cluster
       changed_when: false
       failed_when: holdfast_etcd_cluster.rc != 0 and holdfast_layout.hosts | length > 0
