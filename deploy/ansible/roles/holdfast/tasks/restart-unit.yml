@@ -7,12 +7,13 @@
   changed_when: false
   failed_when: false
 
-# The nodes of a host that is new, or has a new address, are not declared yet.
+# The nodes of a host that is new, or has a new address, are not declared yet. Its other units are needed for the quorums.
 - name: Wait until the other hosts can take over
   ansible.builtin.import_tasks: await.yml
   vars:
     known: "{{ holdfast_hosts | zip(holdfast_addresses) | map('join', ' ') | intersect(holdfast_layout.hosts.items() | map('join', ' ')) }}"
-    others: "{{ holdfast_unit.hosts | intersect(known | map('split') | map('first')) | reject('eq', inventory_hostname) }}"
+    able: "{{ known | map('split') | map('first') if holdfast_unit.switchover is defined else holdfast_hosts }}"
+    others: "{{ holdfast_unit.hosts | intersect(able) | reject('eq', inventory_hostname) }}"
     holdfast_awaited: "{{ [holdfast_unit] | product(others) }}"
   when: holdfast_serving.rc == 0
 
