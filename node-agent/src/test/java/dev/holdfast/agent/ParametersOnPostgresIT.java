@@ -156,6 +156,26 @@ class ParametersOnPostgresIT {
 
     @Test
     @Tag("system")
+    void needsNoRestartToRemoveADefaultValue() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(
+                    1,
+                    2,
+                    new CommandAction.Configure(Map.of("max_prepared_transactions", "0", "max_wal_senders", "11")));
+            a.execute(1, 3, new CommandAction.Restart("one"));
+
+            a.execute(1, 4, new CommandAction.Configure(VALID));
+
+            assertThat(a.sql("SELECT count(*) FROM pg_settings WHERE pending_restart"))
+                    .isEqualTo("2");
+            assertThat(parameters(a).pendingRestart()).containsExactly("max_wal_senders");
+            assertThat(parameters(a).undeclaredPendingRestart()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("system")
     void reportsDeclaredValuesThatAreOverridden() throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
             a.execute(1, 1, new CommandAction.Create());

@@ -56,8 +56,16 @@ final class ParameterApplier {
             WHERE CASE WHEN name IN ('ssl_cert_file', 'ssl_key_file', 'ssl_ca_file') AND setting <> ''
                 AND current_setting('ssl')::boolean THEN (pg_stat_file(setting, true)).size IS NULL END""";
 
+    /**
+     * PostgreSQL 15 sets {@code pending_restart} for every entry that is removed from the files, even if it had the default
+     * value, as the limits that a clone takes from its primary usually have.
+     */
+    private static final String IS_PENDING = """
+            CASE WHEN pending_restart THEN setting IS DISTINCT FROM boot_val
+                OR lower(name) IN (SELECT lower(f.name) FROM pg_file_settings AS f) END IS TRUE""";
+
     private static final String PENDING_RESTART =
-            "SELECT name FROM pg_settings WHERE pending_restart ORDER BY name LIMIT 100";
+            "SELECT name FROM pg_settings WHERE " + IS_PENDING + " ORDER BY name LIMIT 100";
 
     /**
      * Selects the settings that override a declared parameter with another value, and whether they apply to all sessions.
@@ -274,13 +282,13 @@ final class ParameterApplier {
         String limitNames = ServerParameters.HOT_STANDBY_LIMITS.stream()
                 .map(name -> "'" + name + "'")
                 .collect(Collectors.joining(", "));
-        try (PreparedStatement statement = connection.prepareStatement(
-                        "SELECT name, setting, pending_restart FROM pg_settings WHERE pending_restart OR name IN ("
-                                + limitNames + ") ORDER BY name");
+        try (PreparedStatement statement = connection.prepareStatement("SELECT name, setting, " + IS_PENDING
+                        + " AS is_pending FROM pg_settings WHERE pending_restart OR name IN (" + limitNames
+                        + ") ORDER BY name");
                 ResultSet row = statement.executeQuery()) {
             while (row.next()) {
                 String name = row.getString("name");
-                if (row.getBoolean("pending_restart")) {
+                if (row.getBoolean("is_pending")) {
                     (managedNames.contains(name) ? pending : undeclared).add(name);
                 }
                 if (ServerParameters.HOT_STANDBY_LIMITS.contains(name)) {
