@@ -440,6 +440,47 @@ class ParameterRolloutTest {
     }
 
     @Test
+    void restartsAStandbyAgainThatWasReplacedUnderItsId() {
+        rollOutArchiving();
+
+        servers.put(B, new FakeServer());
+
+        assertThat(runToCompletion()).doesNotContain(EventType.PARAMETERS_REJECTED);
+        assertThat(server(B).inEffect).isEqualTo(declared);
+        assertThat(stage()).isEqualTo(Stage.DONE);
+    }
+
+    @Test
+    void resumesForAPrimaryThatWasPromotedBeforeItsRestart() {
+        rollOutArchiving();
+
+        servers.put(A, new FakeServer());
+        runToCompletion();
+
+        assertThat(stage()).isEqualTo(Stage.RUNNING);
+        assertThat(primaryUpdate()).containsInstanceOf(OperatorRequest.Switchover.class);
+    }
+
+    @Test
+    void doesNotInterruptThePrimaryForAnOverride() {
+        rollOutArchiving();
+
+        server(A).inEffect = Map.of();
+        server(A).overridden = List.of("archive_mode in postgresql.auto.conf");
+        runToCompletion();
+
+        assertThat(primaryUpdate()).isEmpty();
+    }
+
+    private void rollOutArchiving() {
+        declared = Map.of("archive_mode", "on", "archive_command", "true");
+        runToCompletion();
+        restart(A);
+        runToCompletion();
+        assertThat(stage()).isEqualTo(Stage.DONE);
+    }
+
+    @Test
     void skipsPrimaryWhileNoStandbyIsReachable() {
         declared = Map.of("work_mem", "8MB");
         servers.remove(B);

@@ -95,6 +95,13 @@ public record ParameterRollout(FailoverConditions conditions) {
             events.add(event(EventType.PARAMETERS_REJECTED, error.get()));
             return record.with(record.maintenanceTasks().with(rollout.withStage(Stage.STOPPED, error.get())));
         }
+        if (rollout.stage() == Stage.DONE && hasPrimaryMissedItsRestart()) {
+            events.add(event(
+                    EventType.PARAMETERS_ROLLOUT_STARTED,
+                    "Resumed the rollout, because " + conditions.primary() + " has yet to apply "
+                            + pendingOnPrimary()));
+            return record.with(record.maintenanceTasks().with(new Rollout(digest, rollout.names(), Stage.RUNNING, "")));
+        }
         Optional<PrimaryRecord> restarting = restartNextStandby(rollout, events);
         if (restarting.isPresent()) {
             return restarting.get();
@@ -118,6 +125,15 @@ public record ParameterRollout(FailoverConditions conditions) {
             return record.with(record.maintenanceTasks().with(rollout.withStage(Stage.RUNNING, obstacle.get())));
         }
         return record;
+    }
+
+    /** A new node can be promoted before its restart. A value that an operator has overridden is no reason for one. */
+    private boolean hasPrimaryMissedItsRestart() {
+        return hasTargetParameters(conditions.primary())
+                && reportedParameters(conditions.primary())
+                        .filter(reported -> !reported.pendingRestart().isEmpty()
+                                && reported.overridden().isEmpty())
+                        .isPresent();
     }
 
     /** Returns what the rollout waits for, if that is not the next command to a server. */
@@ -318,17 +334,27 @@ public record ParameterRollout(FailoverConditions conditions) {
             if (rejected.isPresent()) {
                 return rejected;
             }
-            boolean alreadyRestarted = Optional.ofNullable(
-                            conditions.record().maintenanceTasks().restarts().get(node))
-                    .filter(restart -> restart.id().equals(restartId(rollout, reported))
-                            && restart.state() == MaintenanceTasks.Restart.State.DONE)
-                    .isPresent();
-            if (alreadyRestarted && isRestartPending(node) && hasTargetParameters(node)) {
+            if (hasRestarted(node, restartId(rollout, reported))
+                    && isRestartPending(node)
+                    && hasTargetParameters(node)) {
                 return Optional.of("Parameters did not take effect after the restart of " + node + ": "
                         + reported.orElseThrow().pendingRestart());
             }
         }
         return Optional.empty();
+    }
+
+    /** The record alone may describe a lost machine or volume that had the same node ID. */
+    private boolean hasRestarted(NodeId node, String id) {
+        MaintenanceTasks.Restart recorded =
+                conditions.record().maintenanceTasks().restarts().get(node);
+        return recorded != null
+                && recorded.id().equals(id)
+                && recorded.state() == MaintenanceTasks.Restart.State.DONE
+                && conditions
+                        .freshReport(node)
+                        .flatMap(report -> report.maintenance().lastRestartId())
+                        .equals(Optional.of(id));
     }
 
     /** Each set of parameters gets its own restart ID, so that one restart is not mistaken for the next. */
