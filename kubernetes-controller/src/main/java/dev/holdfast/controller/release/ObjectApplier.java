@@ -1,5 +1,6 @@
 package dev.holdfast.controller.release;
 
+import org.jspecify.annotations.Nullable;
 import dev.holdfast.controller.api.Progress;
 import dev.holdfast.controller.rollout.PodRollouts;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -185,8 +186,8 @@ final class ObjectApplier {
     }
 
     /**
-     * Returns whether a workload that replaces its own pods has an available one, and none with an earlier template. True
-     * for other objects.
+     * Returns whether a workload that replaces its own pods has none with an earlier template, and an available one unless
+     * it is scaled to zero. True for other objects.
      */
     static boolean isRolledOut(HasMetadata object) {
         return switch (object) {
@@ -196,17 +197,21 @@ final class ObjectApplier {
                                 .getMetadata()
                                 .getGeneration()
                                 .equals(deployment.getStatus().getObservedGeneration())
-                        && Objects.requireNonNullElse(deployment.getStatus().getAvailableReplicas(), 0) > 0
-                        && deployment
-                                .getStatus()
-                                .getReplicas()
-                                .equals(deployment.getStatus().getUpdatedReplicas());
+                        && count(deployment.getStatus().getAvailableReplicas())
+                                >= Math.min(1, deployment.getSpec().getReplicas())
+                        && count(deployment.getStatus().getReplicas())
+                                == count(deployment.getStatus().getUpdatedReplicas());
             case StatefulSet set
             when !set.getSpec().getUpdateStrategy().getType().equals("OnDelete") ->
                 PodRollouts.isUpdated(set)
-                        && set.getSpec().getReplicas().equals(set.getStatus().getReadyReplicas());
+                        && set.getSpec().getReplicas() == count(set.getStatus().getReadyReplicas());
             default -> true;
         };
+    }
+
+    /** Kubernetes omits the counts of a status that are zero. */
+    private static int count(@Nullable Integer pods) {
+        return Objects.requireNonNullElse(pods, 0);
     }
 
     /** Kubernetes 1.34 reports an unknown field with status 500, and a rejection by an admission controller with 403. */
