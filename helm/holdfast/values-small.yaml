@@ -5,7 +5,7 @@ compactControlPlane: true
 health:
   replicas: 3
   resources:
-    requests: {cpu: 200m, memory: 576Mi}
+    requests: {cpu: 200m, memory: 512Mi}
     limits: {memory: 1Gi}
 failover: {replicas: 0}
 region: {replicas: 0}

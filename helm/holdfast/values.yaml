@@ -222,7 +222,7 @@ store:
   image: ""
   storage: {size: 5Gi, className: ""}
   resources:
-    requests: {cpu: 100m, memory: 256Mi}
+    requests: {cpu: 100m, memory: 448Mi}
     limits: {memory: 1Gi}
   pod: {}
 
@@ -317,7 +317,7 @@ controller:
   # `admin` of a namespace cannot grant. With false, Helm waits until its timeout, and only the log has the reason.
   writeStatus: true
   resources:
-    requests: {cpu: 20m, memory: 128Mi}
+    requests: {cpu: 50m, memory: 160Mi}
     limits: {memory: 384Mi}
   pod: {}
 
