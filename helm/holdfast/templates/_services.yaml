@@ -197,6 +197,10 @@ spec:
   terminationGracePeriodSeconds: {{ add $delay 45 }}
   {{- if or (ne .component "health") $values.kubernetes.configMapImport .isCompact }}
   serviceAccountName: {{ include "holdfast.name" (omit . "workload") }}
+  {{- else }}
+  {{- /* Kubernetes restores an omitted name from the deprecated field serviceAccount, which it has filled in. */}}
+  serviceAccountName: default
+  automountServiceAccountToken: false
   {{- end }}
 container:
   name: {{ .component }}

@@ -1,10 +1,16 @@
+{{- /* Nonempty if the compact control plane is declared, or if its pods run until this upgrade has replaced them. */}}
+{{- define "holdfast.runsCompactControlPlane" }}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (print (include "holdfast.fullname" .) "-health") }}
+{{- or .Values.compactControlPlane (dig "spec" "template" "metadata" "labels" "holdfast.dev/serves-failover" "" $running) }}
+{{- end }}
+
 {{- /*
 Binds a Role to the service accounts in `accounts`, and opens that Role. The caller appends its rules. The compact
 control plane has the account of health, and the permissions of all three services.
 */}}
 {{- define "holdfast.role" }}
 {{- $accounts := .accounts }}
-{{- if and .root.Values.compactControlPlane (or (has "failover" $accounts) (has "region" $accounts)) }}
+{{- if and (include "holdfast.runsCompactControlPlane" .root) (or (has "failover" $accounts) (has "region" $accounts)) }}
   {{- $accounts = append $accounts "health" | uniq }}
 {{- end }}
 ---
@@ -63,7 +69,7 @@ rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, create, update, delete]}
 {{- end }}
 
-{{- range concat $accounts (.Values.compactControlPlane | empty | ternary list (list "health")) (list "controller") | uniq }}
+{{- range concat $accounts (include "holdfast.runsCompactControlPlane" . | empty | ternary list (list "health")) (list "controller") | uniq }}
 ---
 apiVersion: v1
 kind: ServiceAccount
