@@ -210,6 +210,15 @@ class WalAndFilesTest {
     }
 
     @Test
+    void reportsASegmentThatIsBeingCopied() throws Exception {
+        Files.createFile(Files.createDirectory(directory.resolve("pg_wal")).resolve("000000010000000000000003"));
+
+        assertThatThrownBy(() -> new WalDirectory(directory).endOfRecord(1, Lsn.parse("0/3000100")))
+                .isInstanceOf(PostgresException.class)
+                .hasMessageContaining("000000010000000000000003 is incomplete");
+    }
+
+    @Test
     void scanFailsIfStartSegmentWasRemoved() throws Exception {
         ByteBuffer header = ByteBuffer.allocate(8192).order(ByteOrder.nativeOrder());
         header.putInt(32, (int) SEGMENT_SIZE).putInt(36, header.capacity());

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.wal;
 
+import java.io.EOFException;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.postgres.DivergedWal;
@@ -36,6 +37,7 @@ public final class WalDirectory {
     /** The offset of the page size in a segment's header. */
     private static final int PAGE_SIZE_OFFSET = 36;
 
+    private static final long MIN_SEGMENT_SIZE = 1 << 20;
     private static final int PAGE_ADDRESS_OFFSET = 8;
     private static final int ALIGNMENT = 8;
 
@@ -300,6 +302,10 @@ public final class WalDirectory {
         }
         try {
             long segmentSize = Files.size(directory.resolve(any.get()));
+            // pg_rewind truncates each segment before it copies it.
+            if (segmentSize < MIN_SEGMENT_SIZE || Long.bitCount(segmentSize) != 1) {
+                throw new EOFException(any.get() + " is incomplete");
+            }
             Path file = directory.resolve(segmentName(timeline, start.value(), segmentSize));
             if (!Files.exists(file)) {
                 return Optional.empty();
