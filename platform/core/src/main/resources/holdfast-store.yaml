@@ -14,6 +14,9 @@ spring:
       # Lets a service start while the store is down: the pool connects on first use, and migrations are deferred
       # until the store is reachable.
       initialization-fail-timeout: -1
+      # Without it, HikariCP 7.0 reads the level from its first connection. If that one is lost meanwhile, as in a
+      # failover of the store, every later connection fails with "Transaction isolation level -1 not supported".
+      transaction-isolation: TRANSACTION_READ_COMMITTED
       # Milliseconds that a caller waits for a connection before the store is reported as unavailable.
       connection-timeout: 3000
       validation-timeout: 1000
