@@ -80,6 +80,7 @@ class HelmSmallIT {
             installation.awaitHealthy();
             try (WriteTraffic writers = new WriteTraffic(target, Duration.ofMillis(100))) {
                 writers.start();
+                eventually().until(() -> writers.acknowledgedRows() > 0);
                 shell.run("$HOLDFAST_TEST_CUT_NODE " + node);
                 try {
                     eventually().untilAsserted(() -> {
