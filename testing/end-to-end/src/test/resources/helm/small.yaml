@@ -16,6 +16,7 @@ postgresClusters:
     # The test's writers use the superuser.
     superuserAccess: true
     backupClaim: backups
+    applications: {gitea: {}}
     postgresql:
       listeners: {readWrite: 5432}
       backup: {repository: {directory: /backups}}

@@ -132,25 +132,8 @@ class AnsibleIT {
     @Test
     @Order(4)
     void servesGiteaWithAVerifiedCertificate() throws Exception {
-        Path settings = Files.writeString(directory.resolve("gitea.ini"), """
-                I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
-                [security]
-                INSTALL_LOCK = true
-                [database]
-                DB_TYPE = postgres
-                HOST = %s:5432
-                NAME = db
-                USER = db
-                PASSWD = %s
-                SSL_MODE = verify-full
-                """.formatted(ADDRESS, password()));
-        String gitea = "PGSSLROOTCERT=%s gitea --work-path %s --config %s "
-                .formatted(hosts.secret("authority/ca.crt"), directory.resolve("gitea"), settings);
-
-        hosts.shell().run(gitea + "migrate");
-        hosts.shell().run(gitea + "admin user create --username ada --random-password --email ada@example.org");
-
-        assertThat(hosts.shell().run(gitea + "admin user list")).contains("ada@example.org");
+        new Gitea(ADDRESS + ":5432", "db", password(), hosts.secret("authority/ca.crt"))
+                .assertWorks(hosts.shell(), directory);
     }
 
     @Test

@@ -1,5 +1,10 @@
 package dev.holdfast.endtoend;
 
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.List;
 import static dev.holdfast.endtoend.TestNamespace.RELEASE;
 import static dev.holdfast.endtoend.TestNamespace.RESOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class HelmSmallIT {
 
     private static final String OPTIONS = RELEASE + " -f helm/holdfast/values-small.yaml -f " + RESOURCES
-            + "small.yaml --set tls.controlHosts={$NODE} --wait --timeout 15m";
+            + "small.yaml --set tls.controlHosts={$NODE} --set tls.postgresHosts={$NODE} --wait --timeout 15m";
 
     private TestNamespace namespace;
 
@@ -49,38 +54,42 @@ class HelmSmallIT {
         assertThat(namespace.shell().run("helm install" + OPTIONS)).doesNotContain("NOT HIGHLY AVAILABLE");
 
         Installation.in(namespace).awaitHealthy();
-        String doctor = "exec deployment/holdfast-gateway -- env HOLDFAST_TOKEN=%s holdfast doctor"
-                .formatted(namespace.secret("auth", "admin-token"));
-        eventually().untilAsserted(() -> assertThat(namespace.kubectl(doctor)).isEqualTo("No risks found."));
+        assertNoRisk();
+    }
+
+    @Test
+    @Order(2)
+    void servesGiteaWithAVerifiedCertificate(@TempDir Path directory) throws Exception {
+        namespace.shell().require("gitea --version", "Install Gitea");
+        Path authority = Files.writeString(directory.resolve("ca.crt"), namespace.secret("app-db-gitea", "ca.crt"));
+        String address = namespace.host() + ":" + namespace.nodePort("postgres", 5432);
+
+        new Gitea(address, "gitea", namespace.secret("app-db-gitea", "password"), authority)
+                .assertWorks(namespace.shell(), directory);
     }
 
     /** The first Kubernetes node also runs the API server and the clients. */
     @Test
-    @Order(2)
-    void resumesAfterANodeIsCutOff() throws Exception {
+    @Order(3)
+    void resumesAfterANodeIsCutOff() throws Throwable {
         Shell shell = namespace.shell();
         shell.require(
                 "test -n \"$HOLDFAST_TEST_CUT_NODE\" -a -n \"$HOLDFAST_TEST_MEND_NODE\"",
                 "Set HOLDFAST_TEST_CUT_NODE and HOLDFAST_TEST_MEND_NODE; see docs/guides/testing-installations.md");
         Installation installation = Installation.in(namespace);
         DatabaseControl database = installation.database();
-        var target = new WriteTraffic.Target(installation.listener(), Map.of(), installation.password());
-        for (int node = 1; node <= 2; node++) {
-            String primary = namespace
-                    .kubectl(
-                            "get pods -o name -l app.kubernetes.io/component=pg-db --field-selector spec.nodeName=node-"
-                                    + node)
-                    .replace("pod/holdfast-pg-", "");
-            if (!database.primaryNode().equals(primary)) {
-                installation
-                        .control()
-                        .post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + primary + "\"}");
-                eventually().until(() -> database.primaryNode().equals(primary));
-            }
-            installation.awaitHealthy();
-            try (WriteTraffic writers = new WriteTraffic(target, Duration.ofMillis(100))) {
-                writers.start();
-                eventually().until(() -> writers.acknowledgedRows() > 0);
+        for (int node : List.of(1, 2)) {
+            String primary = podsOn(node, "component=pg-db").replace("holdfast-pg-", "");
+            // The replica of a node that has just returned may not have found the store yet.
+            eventually().until(() -> {
+                if (!database.primaryNode().equals(primary)) {
+                    installation
+                            .control()
+                            .post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + primary + "\"}");
+                }
+                return database.primaryNode().equals(primary);
+            });
+            keepsItsRows("cut off node-" + node, () -> {
                 shell.run("$HOLDFAST_TEST_CUT_NODE " + node);
                 try {
                     eventually().untilAsserted(() -> {
@@ -92,17 +101,30 @@ class HelmSmallIT {
                 } finally {
                     shell.run("$HOLDFAST_TEST_MEND_NODE " + node);
                 }
-                installation.awaitHealthy();
-                WriteTraffic.Result rows = writers.finish();
-                System.out.println("cut off node-" + node + ": " + rows);
-                assertThat(rows.lost()).isEmpty();
-                assertThat(rows.splitBrain()).isEmpty();
-            }
+            });
         }
     }
 
     @Test
-    @Order(3)
+    @Order(4)
+    void replacesTheVolumesOfALostNode() throws Throwable {
+        keepsItsRows("replace node-1", () -> {
+            namespace.kubectl("delete pvc --wait=false data-%s data-%s"
+                    .formatted(podsOn(1, "component=pg-db"), podsOn(1, "component=store-ha")));
+            namespace.kubectl("delete pods --grace-period 1 " + podsOn(1, "name=holdfast"));
+        });
+        assertNoRisk();
+    }
+
+    @Test
+    @Order(5)
+    void recoversFromTheLossOfAllPods() throws Throwable {
+        keepsItsRows("delete all pods", () -> namespace.kubectl("delete pods --grace-period 1 --all"));
+        assertNoRisk();
+    }
+
+    @Test
+    @Order(6)
     void changesToSeparateServicesAndBack() throws Throwable {
         String separate = " --set failover.replicas=1,region.replicas=1";
         Installation.in(namespace).underLoad("change the layout", () -> {
@@ -113,6 +135,53 @@ class HelmSmallIT {
             upgrade("");
             assertThat(images()).contains("/control-plane:").doesNotContain("/health-service:");
         });
+    }
+
+    @Test
+    @Order(7)
+    void rotatesTheCertificatesAndReplacesEveryPod() throws Throwable {
+        Installation.in(namespace).underLoad("upgrade", () -> upgrade(" --set tls.revision=2,pod.annotations.run=second"));
+
+        for (String pod : List.of("pg-db-0", "store-ha-0")) {
+            assertThat(namespace.kubectl(
+                            "exec holdfast-" + pod + " -- openssl s_client -starttls postgres -connect 127.0.0.1:5432"))
+                    .containsPattern("issuer=CN ?= ?holdfast CA 2");
+        }
+        assertNoRisk();
+    }
+
+    /** Runs a fault, which may fail requests, while clients write. */
+    private void keepsItsRows(String name, Executable fault) throws Throwable {
+        Installation installation = Installation.in(namespace);
+        installation.awaitHealthy();
+        eventually().untilAsserted(installation.database()::acknowledgeFailovers);
+        var target = new WriteTraffic.Target(installation.listener(), Map.of(), installation.password());
+        try (WriteTraffic writers = new WriteTraffic(target, Duration.ofMillis(100))) {
+            writers.start();
+            eventually().until(() -> writers.acknowledgedRows() > 0);
+            fault.execute();
+            eventually().untilAsserted(installation::awaitHealthy);
+            WriteTraffic.Result rows = writers.finish();
+            System.out.println(name + ": " + rows);
+            assertThat(rows.lost()).isEmpty();
+            assertThat(rows.splitBrain()).isEmpty();
+        }
+    }
+
+    private void assertNoRisk() throws Exception {
+        DatabaseControl database = Installation.in(namespace).database();
+        String doctor = "exec deployment/holdfast-gateway -- env HOLDFAST_TOKEN=%s holdfast doctor"
+                .formatted(namespace.secret("auth", "admin-token"));
+        eventually().untilAsserted(() -> {
+            database.acknowledgeFailovers();
+            assertThat(namespace.kubectl(doctor)).isEqualTo("No risks found.");
+        });
+    }
+
+    /** Returns the names of the pods with a label of {@code app.kubernetes.io}, separated by spaces. */
+    private String podsOn(int node, String label) throws Exception {
+        return namespace.kubectl("get pods -o jsonpath={.items[*].metadata.name} -l app.kubernetes.io/" + label
+                + " --field-selector spec.nodeName=node-" + node);
     }
 
     private void upgrade(String options) throws Exception {
