@@ -27,7 +27,7 @@ holdfast_databases:
 # The PostgreSQL major version, which APT must offer. It cannot change after the first run. Default: the distribution's.
 holdfast_postgresql_version: ""
 
-# The parent of the data directories, and the free space that a new host needs there, in GiB.
+# The parent of the data directories, and the free space that a new host or database needs there, in GiB.
 holdfast_data_directory: /var/lib/postgresql/holdfast
 holdfast_min_free_space: 10
 

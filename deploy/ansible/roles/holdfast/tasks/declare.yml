@@ -12,6 +12,14 @@
   vars:
     holdfast_awaited: "{{ holdfast_units | rejectattr('switchover', 'defined') | product([inventory_hostname]) }}"
 
+- name: Check that the network delivers packets for the floating address
+  ansible.builtin.wait_for:
+    host: "{{ holdfast_address }}"
+    port: 9000
+    timeout: 60
+    msg: The host cannot reach holdfast_address. If the network does not let hosts move an address, use holdfast_dns.
+  when: holdfast_address | length > 0
+
 - name: Apply the declarations, and wait for the first backups
   ansible.builtin.command: >-
     holdfast apply --filename /etc/holdfast/declarations.yaml --owner ansible --wait --timeout {{ holdfast_apply_timeout }}
@@ -30,13 +38,14 @@
   run_once: true
   environment: "{{ holdfast_cli_environment }}"
   block:
-    - name: Wait until the DNS server has the gateways' addresses
-      ansible.builtin.uri:
-        url: "{{ holdfast_cli_environment.HOLDFAST_SERVER }}/api/v1/clusters/gateways/publication"
-        ca_path: /etc/holdfast/ca.crt
-        headers: {Authorization: "Bearer {{ lookup('ansible.builtin.file', holdfast_secrets ~ '/admin-token') }}"}
+    # The module uri would write its headers to the host's log.
+    - name: Wait until the DNS server has the gateways' addresses  # noqa: risky-shell-pipe
+      ansible.builtin.shell: >-
+        sed 's/^/Authorization: Bearer /' "$HOLDFAST_TOKEN_FILE" |
+        curl --silent --show-error --cacert "$HOLDFAST_CA_CERT" --header @- "$HOLDFAST_SERVER/api/v1/clusters/gateways/publication"
       register: holdfast_publication
-      until: holdfast_publication.json.providers[0].state | default('') == 'IN_EFFECT'
+      until: holdfast_publication.rc == 0 and (holdfast_publication.stdout | from_json).providers[0].state | default('') == 'IN_EFFECT'
+      changed_when: false
       retries: 30
       delay: 2
       when: holdfast_dns | length > 0

@@ -6,6 +6,12 @@
   ansible.builtin.copy: {src: "{{ holdfast_secrets }}/{{ item }}authority/ca.crt", dest: "/etc/holdfast/{{ item }}ca.crt", mode: "0644"}
   loop: ["", etcd-]
 
+- name: Finish an interrupted installation of packages
+  ansible.builtin.command: dpkg --configure --pending
+  environment: {DEBIAN_FRONTEND: noninteractive}
+  changed_when: true
+  when: holdfast_found.has_unconfigured_packages
+
 - name: Install PostgreSQL and the other programs
   when: holdfast_system_packages | reject('in', ansible_facts.packages) | length > 0
   block:
@@ -42,9 +48,12 @@
          else files | reject('search', '/(' ~ present_prefixes | map('regex_escape') | join('|') ~ ')_[^/]*$') }}
   when: missing | length > 0
   block:
+    # A rollback must not depend on the version that it replaces.
     - name: Export a control-plane snapshot before the upgrade
       ansible.builtin.systemd_service: {name: holdfast-store-backup.service, state: started}
-      when: holdfast_is_upgrade and missing | length == files | length and present | length > 0
+      when:
+        - holdfast_is_upgrade and missing | length == files | length and holdfast_installed_version | length > 0
+        - holdfast_installed_version is version(holdfast_wanted_version, '<=', version_type='semver')
 
     - name: Copy the packages
       ansible.builtin.copy: {src: "{{ item }}", dest: /var/cache/holdfast/, mode: "0644"}

@@ -1,3 +1,7 @@
+- name: Resolve the path of the secrets
+  ansible.builtin.set_fact:
+    holdfast_secrets: "{{ holdfast_secrets | expanduser | realpath }}"
+
 - name: Check the variables
   run_once: true
   ansible.builtin.assert: {that: item.0, fail_msg: "{{ item.1 }}", quiet: true}
@@ -6,6 +10,7 @@
     - ["{{ 3 <= holdfast_hosts | length <= 7 }}", "The group holdfast must have three to seven hosts."]
     - ["{{ ansible_play_hosts | sort == holdfast_hosts }}", "Every host of the group holdfast must be reachable; do not use --limit."]
     - ["{{ not ansible_check_mode }}", "--check is not supported. The preflight checks of every run change nothing."]
+    - ["{{ holdfast_secrets is abs }}", "With -e, holdfast_secrets must be an absolute path."]
     - ["{{ holdfast_packages | length > 0 }}", "holdfast_packages must name the directory of a release."]
     - - "{{ (holdfast_address | length > 0) != (holdfast_dns | length > 0) }}"
       - "Set either holdfast_address or holdfast_dns, so that clients have one address."
@@ -26,7 +31,7 @@
 
 - name: Inspect the host
   ansible.builtin.script:
-    cmd: inspect-host {{ [holdfast_data_directory, holdfast_backup_repository.directory | default('')] | map('quote') | join(' ') }}
+    cmd: inspect-host {{ [holdfast_data_directory, holdfast_backup_repository.directory | default(''), holdfast_address] | map('quote') | join(' ') }}
   register: holdfast_inspection
   changed_when: false
 
@@ -35,7 +40,7 @@
   vars:
     file: "{{ holdfast_secrets }}/layout.json"
     address: "{{ holdfast_host_address or ansible_facts.default_ipv4.address | default('') }}"
-    inspection: "{{ holdfast_inspection.stdout | from_yaml }}"
+    inspection: "{{ holdfast_inspection.stdout.partition('# inspection')[2] | from_yaml }}"
     first:
       store_hosts: "{{ holdfast_hosts[:3] }}"
       postgresql_version: "{{ holdfast_postgresql_version or holdfast_distribution_postgresql[ansible_facts.distribution_release] | default('') }}"
@@ -62,6 +67,10 @@
          | difference(holdfast_forget | default('') | split(',')) }}
     ids: "{{ holdfast_hosts | map('extract', hostvars, ['holdfast_host', 'id']) }}"
     zones: "{{ holdfast_layout.store_hosts | intersect(holdfast_hosts) | map('extract', hostvars, ['holdfast_host', 'zone']) }}"
+    found: "{{ holdfast_hosts | map('extract', hostvars, 'holdfast_found') }}"
+    keyless: >-
+      {{ found | map(attribute='clusters') | flatten | intersect(holdfast_databases)
+         | map('regex_replace', '^(.+)$', holdfast_secrets ~ '/clusters/\1/backup-key') | reject('exists') }}
     versions: "{{ holdfast_files | map('basename') | map('regex_search', '(?<=_)[^_]+(?=_)') | unique }}"
   ansible.builtin.assert: {that: item.0, fail_msg: "{{ item.1 }}", quiet: true}
   loop_control: {label: installation}
@@ -77,7 +86,12 @@
         The inventory omits {{ omitted | join(', ') }}. If such a host is shut down for good, or such a database is deleted,
         add -e holdfast_forget={{ omitted | join(',') }}.
     - ["{{ zones | unique | length == 3 }}", "The first three hosts run the store, and must be in different zones (got {{ zones }})."]
+    - - "{{ holdfast_addresses | unique | length == holdfast_hosts | length }}"
+      - "Each host needs its own address (got {{ holdfast_addresses }}). Correct ansible_host, or set holdfast_host_address."
     - ["{{ holdfast_address not in holdfast_addresses }}", "holdfast_address must not be the address of a host."]
+    - - "{{ found | selectattr('authority') | length > 0 or found | selectattr('address_is_used') | length == 0 }}"
+      - "Another machine uses {{ holdfast_address }}. Set holdfast_address to an unused address."
+    - ["{{ keyless | length == 0 }}", "The files {{ keyless }} of existing databases are missing. Restore the newest backup of the secrets."]
     - - "{{ holdfast_postgresql_version | string in ['', holdfast_layout.postgresql_version | string] }}"
       - "holdfast_postgresql_version must stay {{ holdfast_layout.postgresql_version }}. See docs/guides/major-upgrades.md."
     - ["{{ holdfast_data_directory == holdfast_layout.data_directory }}", "holdfast_data_directory must stay {{ holdfast_layout.data_directory }}."]
@@ -91,8 +105,8 @@
 
 - name: Check the host
   vars:
-    installed: "{{ ansible_facts.packages['holdfast-control-plane'][0].version | default('') | replace('~', '-') }}"
-    wanted: "{{ holdfast_files | first | basename | regex_search('(?<=_)[^_]+(?=_)') }}"
+    installed: "{{ holdfast_installed_version }}"
+    wanted: "{{ holdfast_wanted_version }}"
     authority_file: "{{ holdfast_secrets }}/authority/ca.crt"
     authority: "{{ lookup('ansible.builtin.file', authority_file, rstrip=false) | hash('sha256') if authority_file is exists else 'none' }}"
     is_new: "{{ not holdfast_found.authority }}"
@@ -113,15 +127,22 @@
     - ["{{ holdfast_found.systemd >= 247 }}", "systemd 247 or later is required (got {{ holdfast_found.systemd }})."]
     - - "{{ holdfast_layout.postgresql_version | string | length > 0 }}"
       - "Set holdfast_postgresql_version, because there is no default for {{ ansible_facts.distribution_release }}."
+    - - "{{ not holdfast_found.postgresql_versions or holdfast_layout.postgresql_version | int in holdfast_found.postgresql_versions }}"
+      - "APT offers only PostgreSQL {{ holdfast_found.postgresql_versions }}. Change holdfast_postgresql_version, or add a source and update."
     - ["{{ holdfast_files | select('search', '_' ~ architecture ~ '.deb$') | length == 1 }}", "The release was not built for {{ architecture }}."]
     - - "{{ holdfast_host.id is match('[a-z]([a-z0-9-]{0,28}[a-z0-9])?$') }}"
       - "The host's name must start with a lowercase DNS label of at most 30 characters. Put an address in ansible_host."
     - ["{{ holdfast_host.interface | length > 0 }}", "holdfast_host_address must be an IPv4 address of this host (got '{{ holdfast_host.address }}')."]
+    - ["{{ not holdfast_found.address_is_routed }}", "holdfast_address must be in the host's subnet."]
+    - - "{{ holdfast_layout.hosts | length > 0 or holdfast_found.etcd_address in ['', holdfast_host.address] }}"
+      - >-
+        A failed first run started etcd with the address {{ holdfast_found.etcd_address }}. To change it, stop etcd and
+        delete /var/lib/etcd/holdfast on every host.
     - ["{{ skew | int | abs <= 5 }}", "The clock differs from the other hosts' by {{ skew }} s. Synchronize the clocks, for example with chrony."]
     - - "{{ (holdfast_clock.stdout | int - now().timestamp()) | abs < 300 }}"
       - "The clock differs by more than five minutes from that of the machine that runs Ansible, which dates the certificates."
     - ["{{ busy | length == 0 }}", "Other programs listen on the ports {{ busy }}. Stop them, or choose another port for the database."]
-    - - "{{ not is_new or holdfast_found.free_space >= holdfast_min_free_space }}"
+    - - "{{ not new_clusters or holdfast_found.free_space >= holdfast_min_free_space }}"
       - "{{ holdfast_data_directory }} has {{ holdfast_found.free_space }} GiB free, less than holdfast_min_free_space."
     - - "{{ 'directory' not in holdfast_backup_repository or holdfast_found.repository_is_mounted }}"
       - "Mount the same storage at {{ holdfast_backup_repository.directory | default('') }} on every host."

@@ -21,6 +21,7 @@
     dest: "{{ holdfast_secrets }}/clusters/{{ item.0 }}/{{ item.1 }}"
     mode: "0600"
     force: false
+  diff: false
   loop: "{{ holdfast_databases | product(['password', 'backup-key']) }}"
 
 - name: Find the certificates to rotate

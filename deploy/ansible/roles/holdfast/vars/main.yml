@@ -17,6 +17,8 @@ holdfast_system_packages: >-
      + (['etcd-server', 'etcd-client'] if holdfast_has_store else [])
      + (['keepalived', 'nftables', 'iputils-ping'] if holdfast_address else []) }}
 holdfast_own_packages: [cli, agent, gateway, control-plane]
+holdfast_installed_version: "{{ ansible_facts.packages['holdfast-control-plane'][0].version | default('') | replace('~', '-') }}"
+holdfast_wanted_version: "{{ holdfast_files | first | basename | regex_search('(?<=_)[^_]+(?=_)') }}"
 holdfast_cli_archives: "{{ query('ansible.builtin.fileglob', (holdfast_packages | expanduser | realpath) ~ '/holdfast-cli-*.tar.gz') }}"
 
 holdfast_ports: "{{ dict(holdfast_databases | zip(holdfast_databases.values() | map(attribute='port'))) }}"

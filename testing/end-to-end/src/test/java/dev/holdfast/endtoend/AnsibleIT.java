@@ -84,7 +84,11 @@ class AnsibleIT {
 
     @Test
     @Order(1)
-    void namesAWrongPortDiskAndVersionBeforeAnyChange() throws Exception {
+    void namesAWrongAddressPortDiskAndVersionBeforeAnyChange() throws Exception {
+        hosts.writeInventory("holdfast_address: " + AnsibleHosts.ROUTER + "\n" + ONE_DATABASE);
+        assertThat(hosts.attempt("install").output()).contains("Another machine uses " + AnsibleHosts.ROUTER);
+        hosts.writeInventory("holdfast_address: 10.78.0.10\n" + ONE_DATABASE);
+        assertThat(hosts.attempt("install").output()).contains("must be in the host's subnet");
         hosts.writeInventory(FLOATING + ONE_DATABASE + "holdfast_min_free_space: 1000000");
         hosts.on("host-2", "systemd-run --unit busy python3 -m http.server 5432");
         hosts.on("host-3", """
@@ -127,6 +131,11 @@ class AnsibleIT {
     @Order(3)
     void changesNothingInASecondRun() throws Exception {
         assertThat(hosts.play("install")).contains("changed=0").doesNotContainPattern("changed=[1-9]");
+
+        Path key = hosts.secret("clusters/db/backup-key");
+        Path kept = Files.move(key, directory.resolve("backup-key"));
+        assertThat(hosts.attempt("install").output()).contains("of existing databases are missing");
+        Files.move(kept, key);
     }
 
     @Test
