@@ -53,3 +53,6 @@ holdfast_host_address: ""
 
 # Runs a task with one SSH request instead of several. Set it to false if sudo has the option requiretty.
 ansible_pipelining: true  # noqa: var-naming[no-role-prefix]
+
+# Uses the host's Python without a warning.
+ansible_python_interpreter: auto_silent  # noqa: var-naming[no-role-prefix]

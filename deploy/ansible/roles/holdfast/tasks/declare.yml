@@ -39,7 +39,7 @@
   environment: "{{ holdfast_cli_environment }}"
   block:
     # The module uri would write its headers to the host's log.
-    - name: Wait until the DNS server has the gateways' addresses  # noqa: risky-shell-pipe
+    - name: Wait until the DNS server has the gateways' addresses  # noqa: risky-shell-pipe command-instead-of-module
       ansible.builtin.shell: >-
         sed 's/^/Authorization: Bearer /' "$HOLDFAST_TOKEN_FILE" |
         curl --silent --show-error --cacert "$HOLDFAST_CA_CERT" --header @- "$HOLDFAST_SERVER/api/v1/clusters/gateways/publication"

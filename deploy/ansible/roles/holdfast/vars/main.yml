@@ -3,6 +3,9 @@ holdfast_hosts: "{{ groups['holdfast'] | sort }}"
 # The other playbooks set the action.
 holdfast_is_upgrade: "{{ holdfast_action | default('') == 'upgrade' }}"
 
+# Each of holdfast_checks is a condition, and the message that applies if it is false.
+holdfast_problems: "{{ holdfast_checks | rejectattr(0) | map('last') }}"
+
 holdfast_client_host: "{{ holdfast_name or holdfast_address }}"
 holdfast_client_hosts: "{{ [holdfast_name, holdfast_address] | select }}"
 holdfast_addresses: "{{ holdfast_hosts | map('extract', hostvars, ['holdfast_host', 'address']) }}"
