@@ -1,6 +1,5 @@
 package dev.holdfast.controller.release;
 
-import org.jspecify.annotations.Nullable;
 import dev.holdfast.controller.api.Progress;
 import dev.holdfast.controller.rollout.PodRollouts;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

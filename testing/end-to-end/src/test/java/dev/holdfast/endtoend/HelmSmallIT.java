@@ -1,16 +1,14 @@
 package dev.holdfast.endtoend;
 
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.List;
 import static dev.holdfast.endtoend.TestNamespace.RELEASE;
 import static dev.holdfast.endtoend.TestNamespace.RESOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Installs {@code values-small.yaml} on three Kubernetes nodes. The tests build on one another. */
 @Tag("system")
@@ -140,7 +140,8 @@ class HelmSmallIT {
     @Test
     @Order(7)
     void rotatesTheCertificatesAndReplacesEveryPod() throws Throwable {
-        Installation.in(namespace).underLoad("upgrade", () -> upgrade(" --set tls.revision=2,pod.annotations.run=second"));
+        Installation.in(namespace)
+                .underLoad("upgrade", () -> upgrade(" --set tls.revision=2,pod.annotations.run=second"));
 
         for (String pod : List.of("pg-db-0", "store-ha-0")) {
             assertThat(namespace.kubectl(

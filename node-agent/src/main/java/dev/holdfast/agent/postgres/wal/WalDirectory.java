@@ -1,12 +1,12 @@
 package dev.holdfast.agent.postgres.wal;
 
-import java.io.EOFException;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.Timeline;
 import dev.holdfast.model.postgres.WalPosition;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
