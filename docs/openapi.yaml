@@ -13453,7 +13453,7 @@ components:
           example: "500ms"
           x-min-duration: "10ms"
           x-max-duration: "1m"
-          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
+          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL. An observer extends the timeout of that check to twice the node's recent response time, up to `2s`."
         rise:
           type: "integer"
           format: "int32"
@@ -13601,7 +13601,7 @@ components:
           example: "500ms"
           x-min-duration: "10ms"
           x-max-duration: "1m"
-          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
+          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL. An observer extends the timeout of that check to twice the node's recent response time, up to `2s`."
         rise:
           type:
           - "integer"

@@ -24,6 +24,9 @@ holdfast:
     failover: http://control-1:9301,http://control-2:9301,http://control-3:9301
     # A drain waits only for the gateways listed here.
     gateways: http://control-1:9000,http://control-2:9000,http://control-3:9000
+  failover:
+    # Change it on each host.
+    location: main/a
   health:
     observer:
       # Change id and location on each host.

@@ -25,11 +25,12 @@ holdfast:
   access:
     oidc: {{ toJson . }}
   {{- end }}
+  {{- $location := print (coalesce $values.site $values.kubernetes.region $values.postgresDefaults.region) "/${ZONE}" }}
   {{- if eq .component "health" }}
   health:
     observer:
       id: {{ if $values.site }}{{ $values.site }}-${POD_INDEX}{{ else }}${POD_NAME}{{ end }}
-      location: {{ coalesce $values.site $values.kubernetes.region $values.postgresDefaults.region }}/${ZONE}
+      location: {{ $location }}
       declared: {{ include "holdfast.observers" .root }}
     {{- if $values.tls.enabled }}
     monitor-role:
@@ -98,6 +99,7 @@ holdfast:
   {{- end }}
   {{- if eq .component "failover" }}
   failover:
+    location: {{ $location }}
     kubernetes:
       enabled: {{ $values.kubernetes.publication }}
     {{- if not $values.sites }}
@@ -223,9 +225,11 @@ container:
       sleep: {seconds: {{ $delay }}}
   {{- end }}
   env:
+    {{- if has .component (list "health" "failover") }}
+    {{- include "holdfast.placementEnv" . | nindent 4 }}
+    {{- end }}
     {{- if eq .component "health" }}
     - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-    {{- include "holdfast.placementEnv" . | nindent 4 }}
     {{- range $name, $receiver := $values.alerts.receivers }}
     {{- $variable := print "RECEIVER_" ($name | upper | replace "-" "_") }}
     {{- with $receiver.urlSecret }}

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.agent;
 
+import static dev.holdfast.failover.agent.ResponseDeadline.FAILURE_THRESHOLD;
+
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentReport;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +26,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.client.RestClientException;
@@ -41,9 +46,6 @@ import org.springframework.web.client.RestClientResponseException;
 public final class AgentStatusPoller implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(AgentStatusPoller.class);
-
-    /** A single failure may only mean that the connection was broken. */
-    private static final int FAILURE_THRESHOLD = 2;
 
     /** Confirms a failure sooner than the next poll would, but outlasts a burst of connection resets. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
@@ -124,7 +126,8 @@ public final class AgentStatusPoller implements AutoCloseable {
     }
 
     /**
-     * Polls exactly these agents from now on, and ends any idle period.
+     * Polls exactly these agents from now on, and ends any idle period. The standbys of a late node are asked whether
+     * its machine responds, so that they have the answer when it is overdue (ADR 82).
      *
      * @param knownEpoch the cluster's epoch, which is sent to the agents; 0 if unknown
      */
@@ -151,6 +154,12 @@ public final class AgentStatusPoller implements AutoCloseable {
                 poller.start();
             }
         });
+        latestReports.forEach((node, latest) -> latest.report()
+                .upstream()
+                .map(pollers::get)
+                .filter(upstream -> upstream.pending.isLate(now))
+                .ifPresent(upstream -> Optional.ofNullable(pollers.get(node))
+                        .ifPresent(standby -> standby.checkUpstream(upstream.pending.gracePeriod()))));
     }
 
     /**
@@ -184,6 +193,24 @@ public final class AgentStatusPoller implements AutoCloseable {
                         (latestReports.containsKey(poller.node) && !poller.outdated) || poller.pending.isOverdue(now));
     }
 
+    /** Returns the nodes whose agents have recently fallen silent or failed. Most are only slow, and not yet overdue. */
+    public Set<NodeId> lateNodes() {
+        long now = nanoClock.getAsLong();
+        return pollers.values().stream()
+                .filter(poller -> poller.pending.isLate(now))
+                .map(poller -> poller.node)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the time after which {@link #track} should be called, because an agent may be late by then. */
+    public Duration untilNextTrack(Duration limit) {
+        long now = nanoClock.getAsLong();
+        return Duration.ofNanos(pollers.values().stream()
+                .mapToLong(poller -> poller.pending.untilLate(now))
+                .filter(remaining -> remaining > 0)
+                .reduce(limit.toNanos(), Math::min));
+    }
+
     /** Returns whether the agent has neither responded nor failed since its polling began a few seconds ago. */
     public boolean isAwaitingFirstResponse(NodeId node) {
         NodePoller poller = pollers.get(node);
@@ -191,23 +218,6 @@ public final class AgentStatusPoller implements AutoCloseable {
                 && !latestReports.containsKey(node)
                 && poller.pending.failures() < FAILURE_THRESHOLD
                 && nanoClock.getAsLong() - poller.startedAt < FIRST_RESPONSE_TIME.toNanos();
-    }
-
-    /**
-     * The next expected response of an agent.
-     *
-     * @param deadline time by which it should arrive
-     * @param failures number of consecutive failed polls
-     */
-    private record PendingResponse(long deadline, int failures) {
-
-        boolean isOverdue(long now) {
-            return failures >= FAILURE_THRESHOLD || now - deadline > 0;
-        }
-
-        PendingResponse withFailure() {
-            return new PendingResponse(deadline, failures + 1);
-        }
     }
 
     /** Records a report from the response to a request that was sent at {@code requestedAt}. */
@@ -269,7 +279,11 @@ public final class AgentStatusPoller implements AutoCloseable {
         private final CountDownLatch closed = new CountDownLatch(1);
         private final long startedAt = nanoClock.getAsLong();
         private boolean reachable = true;
-        private volatile PendingResponse pending;
+        private final ResponseDeadline pending = new ResponseDeadline(startedAt);
+
+        /** Limits the checks of the upstream to one at a time, and to one for each interval. */
+        private volatile long nextCheckAt = startedAt;
+
         private volatile Optional<Thread> streamReader = Optional.empty();
         private volatile long lastUpdateAt;
         private long streamAfter = startedAt + STREAM_DELAY.toNanos();
@@ -288,8 +302,6 @@ public final class AgentStatusPoller implements AutoCloseable {
             this.node = node;
             this.address = address;
             this.agent = clientFactory.clientFor(address);
-            // The first request is not a long poll.
-            this.pending = new PendingResponse(nanoClock.getAsLong() + Freshness.MAX_RESPONSE_TIME.toNanos(), 0);
         }
 
         private void start() {
@@ -410,10 +422,7 @@ public final class AgentStatusPoller implements AutoCloseable {
                 long createdAt = latestReports.getOrDefault(node, latest).requestedAt();
                 prompt = now - createdAt <= interval.toNanos();
                 lastUpdateAt = prompt ? now : createdAt + interval.toNanos();
-                pending = new PendingResponse(
-                        lastUpdateAt
-                                + interval.plus(Freshness.MAX_RESPONSE_TIME).toNanos(),
-                        0);
+                pending.recordResponse(now, lastUpdateAt + interval.toNanos());
             }
         }
 
@@ -428,7 +437,7 @@ public final class AgentStatusPoller implements AutoCloseable {
                 boolean idle = !outdated && idleUntil - now > interval.toNanos();
                 heldUntil = idle ? idleUntil : now + interval.toNanos();
                 if (idle) {
-                    pending = new PendingResponse(nextResponseDeadline(), pending.failures());
+                    pending.expect(now, nextResponseAt());
                     outdated = true;
                 }
                 return Duration.ofNanos(heldUntil - now);
@@ -455,7 +464,7 @@ public final class AgentStatusPoller implements AutoCloseable {
                     return;
                 }
                 recordReport(report, requestedAt);
-                pending = new PendingResponse(nextResponseDeadline(), 0);
+                pending.recordResponse(nanoClock.getAsLong(), nextResponseAt());
                 ReceivedReport latest = latestReports.get(node);
                 prompt = latest != null && nanoClock.getAsLong() - latest.requestedAt() <= interval.toNanos();
                 if (!reachable) {
@@ -491,42 +500,60 @@ public final class AgentStatusPoller implements AutoCloseable {
         }
 
         /** Allows for the wait until the next poll, and for one more interval during which the agent holds it. */
-        private long nextResponseDeadline() {
-            return nanoClock.getAsLong()
-                    + Math.max(0, nanosUntilNextPoll())
-                    + interval.plus(Freshness.MAX_RESPONSE_TIME).toNanos();
+        private long nextResponseAt() {
+            return nanoClock.getAsLong() + Math.max(0, nanosUntilNextPoll()) + interval.toNanos();
         }
 
         private void recordFailure(String error) {
-            pending = pending.withFailure();
+            int failures = pending.recordFailure();
             if (reachable) {
                 log.warn("Failed to poll the agent of node {} at {}: {}", node, address.endpoint(), error);
             }
             reachable = false;
-            if (pending.failures() < FAILURE_THRESHOLD) {
+            if (failures < FAILURE_THRESHOLD) {
                 heldUntil = nanoClock.getAsLong() + Math.min(interval.toNanos(), RETRY_DELAY.toNanos());
-            } else if (pending.failures() == FAILURE_THRESHOLD) {
+            } else if (failures == FAILURE_THRESHOLD) {
                 pollers.values().stream()
                         .filter(other -> other.pending.failures() == 0)
                         .forEach(NodePoller::pollOnce);
             }
-            if (outdated && pending.failures() <= FAILURE_THRESHOLD) {
+            if (outdated && failures <= FAILURE_THRESHOLD) {
                 onChange.run();
             }
         }
 
         /** Requests a report beside the long poll, which does not end when a standby loses its upstream. */
         private void pollOnce() {
+            requestBesidePoll(() -> requestState(epoch.get(), Optional.empty(), interval));
+        }
+
+        private void checkUpstream(Duration timeout) {
+            long now = nanoClock.getAsLong();
+            if (now - nextCheckAt >= 0) {
+                nextCheckAt = now + IDLE_POLL_TIMEOUT.toNanos();
+                requestBesidePoll(() -> {
+                    try {
+                        return clientFactory
+                                .clientFor(address, IDLE_POLL_TIMEOUT)
+                                .checkUpstream(Math.toIntExact(timeout.toMillis()));
+                    } finally {
+                        nextCheckAt = now + interval.toNanos();
+                    }
+                });
+            }
+        }
+
+        private void requestBesidePoll(Supplier<AgentReport> request) {
             Thread.ofVirtual().name("agent-poll-" + node).start(() -> {
                 long requestedAt = nanoClock.getAsLong();
                 try {
-                    AgentReport report = requestState(epoch.get(), Optional.empty(), interval);
+                    AgentReport report = request.get();
                     if (closed.getCount() > 0 && report.node().equals(node)) {
                         recordReport(report, requestedAt);
                         onChange.run();
                     }
                 } catch (RestClientException e) {
-                    log.debug("Additional poll of node {} failed; only regular polls count as failures", node, e);
+                    log.debug("Additional request to node {} failed; only regular polls count as failures", node, e);
                 }
             });
         }

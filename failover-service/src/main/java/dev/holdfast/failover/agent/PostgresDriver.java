@@ -59,6 +59,11 @@ public final class PostgresDriver implements ClusterDriver {
     }
 
     @Override
+    public Duration untilNextTrack(Duration limit) {
+        return statusPoller.untilNextTrack(limit);
+    }
+
+    @Override
     public void idleFor(Duration period) {
         statusPoller.idleFor(period);
     }

@@ -11,7 +11,10 @@ import dev.holdfast.failover.agent.ReportStream;
 import dev.holdfast.failover.availability.AvailabilityRecorder;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.pooler.PoolerReconciler;
+import dev.holdfast.failover.primary.FailoverClients;
+import dev.holdfast.failover.primary.PrimaryReconciler;
 import dev.holdfast.failover.primary.PrimaryTimings;
+import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
@@ -94,6 +97,16 @@ class FailoverConfiguration {
     @Bean
     PrimaryTimings primaryTimings(FailoverSettings settings) {
         return settings.timings();
+    }
+
+    @Bean
+    PrimaryReconciler primaryReconciler(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            FailoverClients clients,
+            FailoverSettings settings,
+            FailoverMetrics metrics) {
+        return new PrimaryReconciler(runtime, replica, clients, settings.timings(), metrics, settings.location());
     }
 
     @Bean

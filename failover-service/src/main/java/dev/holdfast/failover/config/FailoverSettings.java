@@ -3,6 +3,7 @@ package dev.holdfast.failover.config;
 import dev.holdfast.failover.primary.PrimaryTimings;
 import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
+import java.util.Optional;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -12,6 +13,8 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Settings for reconciling cluster primaries.
  *
+ * @param location where this replica runs, as {@code REGION/ZONE} or {@code REGION}. If every replica has one, each
+ *     cluster is controlled from outside the location of its primary
  * @param tickInterval the interval between reconciliations of a cluster, unless one is triggered earlier
  * @param leaseTimeToLive how long after a replica fails until another can take over its clusters
  * @param pollInterval the interval between polls of an agent. Keep it well below the {@code timing.freshness} of
@@ -22,6 +25,8 @@ import org.springframework.validation.annotation.Validated;
 @ConfigurationProperties("holdfast.failover")
 @Validated
 public record FailoverSettings(
+        Optional<String> location,
+
         @DefaultValue("200ms") @NotNull @DurationMin(millis = 10) @DurationMax(seconds = 10)
         Duration tickInterval,
 

@@ -38,6 +38,11 @@ public interface ClusterDriver extends AutoCloseable {
      */
     void dispatch(NodeCommand command, CompletionListener listener);
 
+    /** Returns the time after which {@link #track} should be called again, which is at most {@code limit}. */
+    default Duration untilNextTrack(Duration limit) {
+        return limit;
+    }
+
     /** Observes the nodes less closely, until the period ends or {@link #track} is called. */
     default void idleFor(Duration period) {}
 

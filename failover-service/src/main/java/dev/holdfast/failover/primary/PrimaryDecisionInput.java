@@ -81,6 +81,25 @@ public record PrimaryDecisionInput(
                 Optional.empty());
     }
 
+    /** Builds the input from cached state. It omits what only a transaction needs. */
+    static PrimaryDecisionInput ofCache(
+            Instant now,
+            ClusterSnapshot cluster,
+            Map<NodeId, NodeObservation> reports,
+            Optional<ClusterPrimary.Pause> globalPause) {
+        return new PrimaryDecisionInput(
+                now,
+                cluster,
+                reports,
+                Optional.empty(),
+                globalPause,
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Optional.empty());
+    }
+
     PrimaryDecisionInput withVerification(Optional<WriteVerification> newest, boolean checked) {
         return withVerification(newest).withConsistencyChecked(checked);
     }

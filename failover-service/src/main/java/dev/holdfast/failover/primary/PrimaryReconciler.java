@@ -7,13 +7,17 @@ import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.pooler.PoolerPauser;
+import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.webhook.WebhookDriver;
+import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -21,20 +25,20 @@ import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.stereotype.Component;
 
 /**
  * Runs a {@link PrimarySupervisor} for each active-passive cluster that this replica owns. Replicas share the clusters,
  * and each can continue from the state that another has stored.
  */
-@Component
 public final class PrimaryReconciler implements Reconciler<ClusterId> {
 
     private static final Logger log = LoggerFactory.getLogger(PrimaryReconciler.class);
@@ -53,20 +57,30 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     private final FailoverClients clients;
     private final PrimaryTimings timings;
     private final FailoverMetrics metrics;
+    private final Optional<String> location;
     private final DeferrableWork deferrable = new DeferrableWork();
     private final Map<ClusterId, PrimarySupervisor> supervisors = new ConcurrentHashMap<>();
 
+    /** The drivers of clusters that this replica may have to take over. */
+    private final Map<ClusterId, ClusterDriver> prepared = new ConcurrentHashMap<>();
+
+    private volatile Optional<Controller<ClusterId>> controller = Optional.empty();
+
+    /** @param location where this replica runs, as {@code REGION/ZONE} or {@code REGION}; empty if unknown */
     public PrimaryReconciler(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             FailoverClients clients,
             PrimaryTimings timings,
-            FailoverMetrics metrics) {
+            FailoverMetrics metrics,
+            Optional<String> location) {
         this.runtime = runtime;
         this.replica = replica;
         this.clients = clients;
         this.timings = timings;
         this.metrics = metrics;
+        // Kubernetes leaves the zone empty if it does not know it.
+        this.location = location.map(text -> text.replaceFirst("/$", "")).filter(text -> !text.isEmpty());
     }
 
     @Override
@@ -76,6 +90,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
 
     @Override
     public void watch(Controller<ClusterId> controller, ClusterStateReplica replica) {
+        this.controller = Optional.of(controller);
         controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
     }
@@ -104,6 +119,88 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     }
 
     @Override
+    public Optional<String> location() {
+        return location;
+    }
+
+    /** A controller in the site of its primary would be lost with it. One whose primary has failed is needed at once. */
+    @Override
+    public boolean avoidsLocation(ClusterId id) {
+        ClusterSnapshot cluster = replica.state().clusters().get(id);
+        return location.isPresent()
+                && cluster != null
+                && cluster.primary()
+                        .filter(stored -> stored.hooks().runs().isEmpty())
+                        .isPresent()
+                && steadyPrimary(cluster)
+                        .filter(node -> (node.region() + "/" + node.zone() + "/").startsWith(location.get() + "/"))
+                        .flatMap(node -> cluster.healthOf(node.id()))
+                        .filter(health -> health.status() == HealthStatus.HEALTHY)
+                        .isPresent();
+    }
+
+    static Optional<Node> steadyPrimary(ClusterSnapshot cluster) {
+        return cluster.primary()
+                .map(ClusterPrimary::record)
+                .filter(record -> record.phase() == FailoverPhase.STEADY)
+                .flatMap(record -> cluster.nodes().stream()
+                        .filter(node -> node.id().equals(record.primaryState().primary()))
+                        .findFirst());
+    }
+
+    /**
+     * Observes a cluster that this replica does not own, without using the store, and takes it over if its failover is
+     * due. Calls for one cluster must not overlap.
+     *
+     * @param wake called when the reports change
+     * @return the maximum delay until the next call
+     */
+    Duration prepareTakeover(ClusterSnapshot cluster, Instant now, Runnable wake) {
+        ClusterId id = cluster.cluster().id();
+        AtomicReference<Duration> delay = new AtomicReference<>(timings.tickInterval());
+        // Atomic, because a new supervisor takes the driver from the map.
+        prepared.compute(id, (_, known) -> {
+            if (supervisors.containsKey(id)) {
+                return known;
+            }
+            ClusterDriver driver = known != null
+                    ? known
+                    : createDriver(cluster.cluster(), () -> {
+                        wake.run();
+                        controller.ifPresent(running -> running.wake(id));
+                    });
+            // The cached epoch may be outdated, so it must not confirm the role of a node.
+            driver.track(cluster, Optional.empty());
+            if (driver.hasPolledAllNodes() && isFailoverDue(cluster, driver, now)) {
+                controller.ifPresent(running -> running.takeOver(id));
+            }
+            delay.set(driver.untilNextTrack(timings.tickInterval()));
+            return driver;
+        });
+        return delay.get();
+    }
+
+    /** The lease of an async primary is safe only while the controller's lease runs its full time (ADR 52). */
+    private boolean isFailoverDue(ClusterSnapshot cluster, ClusterDriver driver, Instant now) {
+        ClusterPrimary stored = cluster.primary().orElseThrow();
+        PrimaryDecisionInput input = PrimaryDecisionInput.ofCache(
+                now,
+                cluster,
+                driver.reports(cluster, Optional.of(stored.record())),
+                replica.state().globalPause());
+        return stored.record().primaryState().lease().isEmpty()
+                && new FailoverDecider()
+                                .decide(input.toSnapshot(stored))
+                                .record()
+                                .phase()
+                        == FailoverPhase.FENCING;
+    }
+
+    void cancelTakeover(ClusterId cluster) {
+        Optional.ofNullable(prepared.remove(cluster)).ifPresent(ClusterDriver::close);
+    }
+
+    @Override
     public Duration reconcile(ClusterId id, ReconcileContext context) {
         ClusterState state = replica.state();
         ClusterSnapshot snapshot = state.clusters().get(id);
@@ -119,7 +216,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
         }
         boolean idle = supervisor.reconcile(state, snapshot, context);
         if (!idle || supervisors.size() <= FULL_RATE_CLUSTERS) {
-            return timings.tickInterval();
+            return supervisor.untilNextReconciliation(timings.tickInterval());
         }
         // An idle period costs two polls of each agent, so this keeps the total rate of polls constant.
         Duration period =
@@ -140,7 +237,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
         return new PrimarySupervisor(
                 id,
                 runtime.store(),
-                createDriver(cluster, wake),
+                Optional.ofNullable(prepared.remove(id)).orElseGet(() -> createDriver(cluster, wake)),
                 new PrimarySupervisor.BackgroundTasks(
                         new HookDispatcher(id, clients.web(), clients.executor(), runtime.nanoClock(), wake),
                         new ConsistencyChecker(

@@ -136,17 +136,9 @@ final class PrimarySupervisor implements AutoCloseable {
             context.keepFailureCount();
             return false;
         }
-        PrimaryDecisionInput input = new PrimaryDecisionInput(
-                state.now(),
-                snapshot,
-                driver.reports(snapshot, record),
-                verification,
-                state.globalPause(),
-                Optional.empty(),
-                Optional.empty(),
-                true,
-                Optional.empty(),
-                Optional.empty());
+        PrimaryDecisionInput input = PrimaryDecisionInput.ofCache(
+                        state.now(), snapshot, driver.reports(snapshot, record), state.globalPause())
+                .withVerification(verification);
         boolean hasCalls = state.primary()
                 .map(stored -> !stored.hooks().runs().isEmpty())
                 .orElseGet(() -> input.decideBootstrap().command().isPresent());
@@ -324,6 +316,10 @@ final class PrimarySupervisor implements AutoCloseable {
                                                 .compareTo(
                                                         input.policy().timing().freshness())
                                         <= 0);
+    }
+
+    Duration untilNextReconciliation(Duration limit) {
+        return driver.untilNextTrack(limit);
     }
 
     /** Observes the nodes less closely until the period ends or the next reconciliation starts. */

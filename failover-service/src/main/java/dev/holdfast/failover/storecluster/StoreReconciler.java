@@ -17,6 +17,7 @@ import dev.holdfast.failover.storecluster.decision.StoreRecord;
 import dev.holdfast.failover.storecluster.decision.StoreStatus;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.platform.reconciler.ControllerOptions;
@@ -104,6 +105,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
     public Duration reconcile(ClusterId cluster, ReconcileContext context) {
         long epoch = record.map(known -> known.primary().fencingToken().epoch()).orElse(0L);
         boolean polled = agents.track(epoch, context.waker());
+        boolean idle = false;
         lock.lock();
         try {
             if (consensusError.isPresent() || nanoClock.getAsLong() - refreshAt >= 0) {
@@ -111,7 +113,11 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
             }
             if (polled && nanoClock.getAsLong() - takeOverAt >= 0) {
                 StoreObservation observation = agents.observe();
-                record.ifPresentOrElse(current -> advance(current, observation), () -> bootstrap(observation));
+                if (record.isPresent()) {
+                    idle = advance(record.get(), observation);
+                } else {
+                    bootstrap(observation);
+                }
             }
         } catch (ConsensusException e) {
             if (consensusError.isEmpty() || lastWarning.isEmpty()) {
@@ -122,7 +128,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
         } finally {
             lock.unlock();
         }
-        return TICK_INTERVAL;
+        return idle && !agents.hasLateNodes() ? REFRESH_INTERVAL : TICK_INTERVAL;
     }
 
     /** Returns what this replica knows, without blocking. The record can be one second old. */
@@ -154,6 +160,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
                         Rejection.Code.OPERATION_IN_PROGRESS,
                         "another replica has just changed the record; try again"));
             }
+            agents.wake();
             return statusOf(Optional.of(next));
         } catch (ConsensusException e) {
             throw new ProblemException(
@@ -187,10 +194,11 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
         return new StoreStatus(register.location(), consensusError, known, agents.observe());
     }
 
-    private void advance(StoreRecord current, StoreObservation observation) {
+    /** Returns whether the cluster is steady, and there was nothing to do. */
+    private boolean advance(StoreRecord current, StoreObservation observation) {
         // A replica that is cut off from the nodes would only record timeouts and obstacles that others do not have.
         if (!observation.canDecide(current.primary())) {
-            return;
+            return false;
         }
         FailoverDecision decision =
                 decider.decide(observation.toSnapshot(current.primary()).withVerification(agents.verification()));
@@ -200,6 +208,9 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
         if (isCurrent) {
             decision.commands().forEach(agents::dispatch);
         }
+        return current.primary().phase() == FailoverPhase.STEADY
+                && !decision.hasChanges()
+                && decision.commands().isEmpty();
     }
 
     private void bootstrap(StoreObservation observation) {

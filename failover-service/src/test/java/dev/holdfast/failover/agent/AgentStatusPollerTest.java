@@ -68,6 +68,11 @@ class AgentStatusPollerTest {
         }
 
         @Override
+        public AgentReport checkUpstream(int timeoutMillis) {
+            throw new ResourceAccessException("agent is unreachable");
+        }
+
+        @Override
         public CheckResponse check(CheckRequest request) {
             throw new ResourceAccessException("agent is unreachable");
         }
@@ -184,7 +189,7 @@ class AgentStatusPollerTest {
             assertThat(hanging.laterPolls.await(10, TimeUnit.SECONDS)).isTrue();
             assertThat(isOverdue(poller)).isFalse();
 
-            clock.addAndGet(interval.plus(Freshness.MAX_RESPONSE_TIME).toNanos());
+            clock.addAndGet(interval.plus(Freshness.MIN_RESPONSE_TIMEOUT).toNanos());
             assertThat(isOverdue(poller)).isFalse();
             clock.addAndGet(interval.toNanos() + 1);
             assertThat(isOverdue(poller)).isTrue();

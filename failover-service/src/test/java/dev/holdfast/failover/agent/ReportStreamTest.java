@@ -48,7 +48,7 @@ import org.springframework.web.client.RestClientException;
 class ReportStreamTest {
 
     private static final Duration INTERVAL = Duration.ofMillis(20);
-    private static final Duration DEADLINE = INTERVAL.plus(Freshness.MAX_RESPONSE_TIME);
+    private static final Duration DEADLINE = INTERVAL.plus(Freshness.MIN_RESPONSE_TIMEOUT);
 
     private final AtomicLong clock = new AtomicLong();
     private final AtomicLong sequence = new AtomicLong();
@@ -62,8 +62,9 @@ class ReportStreamTest {
     private final AgentApi agent = new AgentStatusPollerTest.UnreachableAgent() {
         @Override
         public AgentReport state(Optional<Long> epoch, Optional<PostgresState> known, Optional<Integer> holdMillis) {
-            if (polls.incrementAndGet() == 2) {
-                advance(AgentStatusPoller.STREAM_DELAY);
+            // In steps, because one slow response would extend the timeout.
+            if (polls.incrementAndGet() >= 2 && clock.get() < AgentStatusPoller.STREAM_DELAY.toNanos()) {
+                advance(Freshness.MIN_RESPONSE_TIMEOUT.dividedBy(2));
             }
             return refusesPolls ? super.state(epoch, known, holdMillis) : report(PostgresState.RUNNING);
         }

@@ -49,6 +49,11 @@ class ConsistencyCheckerTest {
         }
 
         @Override
+        public AgentReport checkUpstream(int timeoutMillis) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public CheckResponse check(CheckRequest request) {
             requests.add(request);
             String result = results.get(Math.min(requests.size(), results.size()) - 1);

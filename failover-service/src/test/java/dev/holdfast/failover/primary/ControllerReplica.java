@@ -7,16 +7,20 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
-import dev.holdfast.platform.reconciler.TestControllers;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryAvailabilityHistory;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 
 /** A running controller of primaries with its own cache, as in one replica of the service. */
-record ControllerReplica(ReconcilerRuntime runtime, ClusterStateReplica cache, Controller<ClusterId> controller)
+record ControllerReplica(
+        ReconcilerRuntime runtime,
+        ClusterStateReplica cache,
+        PrimaryReconciler reconciler,
+        Controller<ClusterId> controller)
         implements AutoCloseable {
 
     static final PrimaryTimings TIMINGS =
@@ -33,25 +37,32 @@ record ControllerReplica(ReconcilerRuntime runtime, ClusterStateReplica cache, C
             Executor executor,
             MeterRegistry registry,
             PrimaryTimings timings) {
+        return start(clusters, agents, executor, registry, timings, Optional.empty());
+    }
+
+    static ControllerReplica start(
+            FakeClusters clusters,
+            AgentClientFactory agents,
+            Executor executor,
+            MeterRegistry registry,
+            PrimaryTimings timings,
+            Optional<String> location) {
         ReconcilerRuntime runtime = new ReconcilerRuntime(
                 clusters.store, clusters.store, UUID.randomUUID().toString(), System::nanoTime, registry);
         ClusterStateReplica cache = new ClusterStateReplica(
                 clusters.store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        Controller<ClusterId> controller = TestControllers.of(
+        PrimaryReconciler reconciler = new PrimaryReconciler(
                 runtime,
                 cache,
-                (owner, state) -> new PrimaryReconciler(
-                        owner,
-                        state,
-                        new FailoverClients(agents, clusters.web, executor),
-                        timings,
-                        new FailoverMetrics(
-                                registry,
-                                clusters.store,
-                                new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
+                new FailoverClients(agents, clusters.web, executor),
+                timings,
+                new FailoverMetrics(
+                        registry, clusters.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())),
+                location);
+        Controller<ClusterId> controller = runtime.newController(reconciler, cache);
         cache.start();
         controller.start();
-        return new ControllerReplica(runtime, cache, controller);
+        return new ControllerReplica(runtime, cache, reconciler, controller);
     }
 
     boolean owns(ClusterId cluster) {

@@ -23,6 +23,7 @@ import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -127,9 +128,8 @@ public abstract class FailoverApiTestBase {
                         new FailoverClients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
                         new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
                         new FailoverMetrics(
-                                registry,
-                                CLUSTERS.store,
-                                new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
+                                registry, CLUSTERS.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())),
+                        Optional.empty()));
     }
 
     /** Runs the other controllers in the background until the next test starts. */

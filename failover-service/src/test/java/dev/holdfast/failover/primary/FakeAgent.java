@@ -69,6 +69,7 @@ public final class FakeAgent implements AgentApi {
     private @Nullable NodeId upstream;
     public SyncQuorum syncQuorum = SyncQuorum.NONE;
     private long sequence;
+    private boolean isPoweredOff;
     private @Nullable FencingToken clonedBy;
     private @Nullable String lastRestartId;
     public boolean failsRestart;
@@ -118,6 +119,32 @@ public final class FakeAgent implements AgentApi {
         synchronized (peers) {
             requireReachable();
             return report();
+        }
+    }
+
+    @Override
+    public AgentReport checkUpstream(int timeoutMillis) {
+        synchronized (peers) {
+            requireReachable();
+            if (upstream != null && Objects.requireNonNull(peers.get(upstream)).isPoweredOff) {
+                upstream = null;
+            }
+            return report();
+        }
+    }
+
+    /** Returns the number of reports that it has sent. */
+    public long pollCount() {
+        synchronized (peers) {
+            return sequence;
+        }
+    }
+
+    /** Unlike a crash, this closes no WAL stream. */
+    public void powerOff() {
+        synchronized (peers) {
+            crash();
+            isPoweredOff = true;
         }
     }
 

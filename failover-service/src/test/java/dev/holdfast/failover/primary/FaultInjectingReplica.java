@@ -78,9 +78,8 @@ final class FaultInjectingReplica implements AutoCloseable {
                         new FailoverClients(factory, clusters.web, executor),
                         timings,
                         new FailoverMetrics(
-                                registry,
-                                clusters.store,
-                                new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
+                                registry, clusters.store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())),
+                        Optional.empty()));
         cache.start();
         controller.start();
     }

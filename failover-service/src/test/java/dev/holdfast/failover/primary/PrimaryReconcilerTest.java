@@ -26,6 +26,7 @@ import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -258,6 +259,57 @@ class PrimaryReconcilerTest {
 
         await(() -> clusters.stream().filter(first::owns).count() == 2
                 && clusters.stream().filter(second::owns).count() == 2);
+    }
+
+    @Test
+    void controlsAClusterFromOutsideTheZoneOfItsPrimary() {
+        ControllerReplica beside = startReplicaIn("eu/a");
+        awaitSteady();
+
+        ControllerReplica apart = startReplicaIn("eu/ab");
+
+        await(() -> apart.owns(DB) && !beside.owns(DB));
+    }
+
+    private ControllerReplica startReplicaIn(String location) {
+        ControllerReplica replica = ControllerReplica.start(
+                fakes, fakes.agentClients, executor, registry, ControllerReplica.TIMINGS, Optional.of(location));
+        running.add(replica);
+        return replica;
+    }
+
+    @Test
+    void replacesAPoweredOffPrimaryWithoutAVerdict() {
+        startReplica();
+        awaitSteady();
+
+        agent(A).powerOff();
+
+        await(() -> agent(B).isPrimary() || agent(C).isPrimary());
+    }
+
+    /** The lease of the lost controller outlasts the test, although it has missed its renewal. */
+    @Test
+    void takesOverAClusterWhosePrimaryIsLostWithItsController() {
+        ControllerReplica lost = startReplica();
+        awaitSteady();
+        lost.close();
+        assertThat(store.acquire("primary-db", "lost", Duration.ofSeconds(34))).isPresent();
+        PrimaryTimings slow = new PrimaryTimings(Duration.ofMillis(20), Duration.ofMinutes(1), Duration.ofMillis(20));
+        ControllerReplica other = ControllerReplica.start(fakes, fakes.agentClients, executor, registry, slow);
+        running.add(other);
+        TakeoverReconciler takeover = new TakeoverReconciler(other.reconciler(), other.cache(), fakes::now);
+        Controller<ClusterId> controller = other.runtime().newController(takeover, other.cache());
+        running.add(controller::stop);
+        controller.start();
+        takeover.suspect(_ -> true);
+        long before = agent(A).pollCount();
+        await(() -> agent(A).pollCount() > before + 2);
+        assertThat(other.owns(DB)).isFalse();
+
+        agent(A).powerOff();
+
+        await(() -> agent(B).isPrimary() || agent(C).isPrimary());
     }
 
     @Test

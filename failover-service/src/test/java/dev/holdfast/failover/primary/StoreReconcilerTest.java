@@ -152,6 +152,15 @@ class StoreReconcilerTest {
     }
 
     @Test
+    void replacesAPrimaryWhoseMachineIsSilent() {
+        FakeClusters.nodes(STORE).forEach(node -> clusters.agent(node).detectsUpstreamCrash = false);
+
+        clusters.agent(A).powerOff();
+
+        runUntil(() -> first.isSteadyWith(B), first);
+    }
+
+    @Test
     void keepsPrimaryWhoseAgentIsUnreachableWhileStandbysStream() {
         clusters.agent(A).unreachable = true;
 
@@ -261,7 +270,8 @@ class StoreReconcilerTest {
                 new FailoverClients(clusters.agentClients, clusters.web, Runnable::run),
                 Duration.ofMillis(5),
                 clusters::now,
-                System::nanoTime);
+                System::nanoTime,
+                _ -> {});
         final StoreReconciler reconciler = new StoreReconciler(register, agents, () -> nanos);
         final Controller<ClusterId> controller = runtime.newController(reconciler);
 

@@ -7,11 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.WriteEvidence;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.ServerRole;
 import dev.holdfast.model.replication.ServerState;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a primary that has lost its agent and its standbys while the observers still report it as HEALTHY. */
 class DisconnectedPrimaryTest {
@@ -35,6 +40,19 @@ class DisconnectedPrimaryTest {
         scenario.reports.remove(A);
 
         assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, FENCING", "60, STEADY"})
+    void isReplacedByNewControllerOnlyIfAStandbyReceivedWalRecently(int secondsAgo, FailoverPhase phase) {
+        scenario.reports.remove(A);
+        scenario.uptime = Duration.ofHours(1);
+        WriteEvidence evidence = new WriteEvidence(
+                Optional.of(scenario.uptime.minusSeconds(secondsAgo)), Optional.empty(), false, false);
+        scenario.withNodeConditions(
+                NodeConditions.NONE.withWriteEvidence(evidence), () -> scenario.reportDisconnected(B, 1, 100));
+
+        assertThat(decidePhase()).isEqualTo(phase);
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.NodeTls;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -42,6 +43,10 @@ public record CheckTarget(
                         .flatMap(RoutedClusterSpec::tls)
                         .orElse(NodeTls.DEFAULT),
                 cluster.spec().hasAgents() || !cluster.spec().labels().isEmpty());
+    }
+
+    CheckTarget withTimeout(Duration timeout) {
+        return new CheckTarget(node, cluster, address, check.withTimeout(timeout), tls, isConfined);
     }
 
     /** Returns the node's host with the check's port, which defaults to the node's port. */

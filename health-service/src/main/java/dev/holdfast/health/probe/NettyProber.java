@@ -44,6 +44,7 @@ public final class NettyProber implements Prober {
     private final ProtocolProbe dns;
     private final HeartbeatProbe heartbeat;
     private final CertificateSignals certificates;
+    private final CheckTimeouts timeouts = new CheckTimeouts();
 
     /**
      * @param loops the event loops. Checks should start on one of them, which then owns their non-TLS connections
@@ -113,9 +114,10 @@ public final class NettyProber implements Prober {
         return Mono.defer(() -> {
             long started = nanoClock.getAsLong();
             ConnectionState state = new ConnectionState(newConnection);
-            return Mono.defer(() -> probeFor(check.type()).execute(target, state))
-                    .timeout(check.timeout(), timers)
-                    .onErrorResume(failure -> Mono.just(classify(failure, check, state)))
+            Duration timeout = timeouts.get(target, started);
+            return execute(target, state, started)
+                    .timeout(timeout, timers)
+                    .onErrorResume(failure -> Mono.just(classify(failure, timeout, state)))
                     .map(output -> {
                         Duration latency = Duration.ofNanos(nanoClock.getAsLong() - started);
                         state.certificateValidity().ifPresent(validity -> certificates.record(target, validity));
@@ -124,6 +126,23 @@ public final class NettyProber implements Prober {
                         return new ProbeResult(evaluated.outcome(), clock.instant(), latency, evaluated.detail());
                     });
         });
+    }
+
+    /** A check with an adaptive timeout continues after that timeout, because only a response shows how long it needs. */
+    private Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state, long started) {
+        HealthCheck check = target.check();
+        if (!check.hasAdaptiveTimeout()) {
+            return Mono.defer(() -> probeFor(check.type()).execute(target, state));
+        }
+        return Mono.defer(() -> postgres.execute(target.withTimeout(check.maxTimeout()), state))
+                .timeout(check.maxTimeout(), timers)
+                .doOnNext(_ -> timeouts.recordResponse(target, started, nanoClock.getAsLong()))
+                .cache();
+    }
+
+    @Override
+    public Duration timeoutOf(CheckTarget target) {
+        return timeouts.get(target, nanoClock.getAsLong());
     }
 
     private ProtocolProbe probeFor(CheckType type) {
@@ -160,15 +179,14 @@ public final class NettyProber implements Prober {
      * that is accepted and then breaks proves that the node is reachable. One that is accepted and stays silent does
      * not.
      */
-    private static ProbeOutput classify(Throwable failure, HealthCheck check, ConnectionState state) {
+    private static ProbeOutput classify(Throwable failure, Duration timeout, ConnectionState state) {
         return switch (failure) {
             case TimeoutException _
             when state.partialResponse().isPresent() ->
                 ProbeOutput.unexpected("received %s, but not the expected response within %d ms"
-                        .formatted(state.partialResponse().get(), toPositiveMillis(check.timeout())));
+                        .formatted(state.partialResponse().get(), toPositiveMillis(timeout)));
             case TimeoutException _, io.netty.channel.ConnectTimeoutException _ ->
-                new ProbeOutput(
-                        ProbeOutcome.TIMEOUT, "no response within %d ms".formatted(toPositiveMillis(check.timeout())));
+                new ProbeOutput(ProbeOutcome.TIMEOUT, "no response within %d ms".formatted(toPositiveMillis(timeout)));
             case java.net.NoRouteToHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "no route to the node");
             case ConnectException _, PortUnreachableException _ ->
                 new ProbeOutput(ProbeOutcome.REFUSED, "connection refused");

@@ -279,6 +279,7 @@ public final class ProbeScheduler implements Disposable {
         List<MonoSink<ProbeResult>> subscribers = List.copyOf(state.waiting);
         state.waiting.clear();
         CheckTarget target = state.target;
+        state.timeout = prober.timeoutOf(target);
         (newConnection ? prober.probeOnNewConnection(target) : prober.probe(target))
                 .onErrorResume(failure -> {
                     log.error("internal error while checking node {}", target.node(), failure);
@@ -334,7 +335,7 @@ public final class ProbeScheduler implements Disposable {
         }
         Duration endedAt = now();
         detectPause(endedAt);
-        if (!state.target.equals(target) || shouldDiscard(result.outcome(), target, startedAt, endedAt)) {
+        if (!state.target.equals(target) || shouldDiscard(result.outcome(), state, startedAt, endedAt)) {
             metrics.recordDiscarded();
             state.waiting.addAll(0, subscribers);
             startCheck(state, !state.waiting.isEmpty());
@@ -361,11 +362,11 @@ public final class ProbeScheduler implements Disposable {
      * response is discarded if this process had too little time to receive one: the loop was paused for more than half
      * of the timeout, or the timeout fired that much too late.
      */
-    private boolean shouldDiscard(ProbeOutcome outcome, CheckTarget target, Duration startedAt, Duration endedAt) {
-        Duration timeout = target.check().timeout();
+    private boolean shouldDiscard(ProbeOutcome outcome, TargetState state, Duration startedAt, Duration endedAt) {
+        Duration timeout = state.timeout;
         Duration elapsed = endedAt.minus(startedAt);
         if (!outcome.isPossibleNetworkFault()) {
-            return elapsed.compareTo(target.check().interval().plus(timeout)) > 0;
+            return elapsed.compareTo(state.target.check().interval().plus(timeout)) > 0;
         }
         Duration tolerated = timeout.dividedBy(2);
         return pauseDetector.pausedTimeSince(startedAt).compareTo(tolerated) > 0
@@ -390,6 +391,9 @@ public final class ProbeScheduler implements Disposable {
         final List<MonoSink<ProbeResult>> waiting = new ArrayList<>();
         boolean inFlight;
         Duration due = Duration.ZERO;
+
+        /** That of the latest check. */
+        Duration timeout = Duration.ZERO;
 
         @Nullable
         Duration extraCheckAt;

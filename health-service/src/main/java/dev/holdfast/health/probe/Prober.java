@@ -9,7 +9,7 @@ import reactor.core.publisher.Mono;
 public interface Prober {
 
     /**
-     * Checks the target once on subscription, and completes within the check's timeout. Never blocks or signals an
+     * Checks the target once on subscription, and completes within {@link #timeoutOf}. Never blocks or signals an
      * error: failures are results. Empty if the check is inconclusive.
      */
     Mono<ProbeResult> probe(CheckTarget target);
@@ -21,4 +21,9 @@ public interface Prober {
 
     /** Notes that this observer was down for so long before it started, so that it has missed heartbeats. */
     default void recordDowntime(Duration downtime) {}
+
+    /** Returns the timeout of a check of the target that starts now. */
+    default Duration timeoutOf(CheckTarget target) {
+        return target.check().timeout();
+    }
 }

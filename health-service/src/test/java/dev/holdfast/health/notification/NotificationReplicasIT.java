@@ -124,8 +124,13 @@ class NotificationReplicasIT {
         }
 
         @Override
-        public int countHeld(String prefix) {
-            return leases.countHeld(prefix);
+        public void expireEarly(Collection<String> names, Duration remaining) {
+            leases.expireEarly(names, remaining);
+        }
+
+        @Override
+        public List<String> listHeld(String prefix) {
+            return leases.listHeld(prefix);
         }
     }
 

@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -102,6 +104,33 @@ class PostgresProbeIT {
             }
             server.kill();
             assertThat(probe(address, CheckType.POSTGRESQL, LONG_TIMEOUT)).isEqualTo("REFUSED: connection refused");
+        }
+    }
+
+    @Test
+    void learnsTheTimeoutOfADistantServerFromItsLateResponses() throws Exception {
+        try (ServerSocket distant = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 20; i++) {
+                var _ = threads.submit(() -> {
+                    try (Socket client = distant.accept()) {
+                        client.getInputStream().readNBytes(8);
+                        Thread.sleep(300);
+                        client.getOutputStream().write('N');
+                    }
+                    return true;
+                });
+            }
+            Endpoint address = new Endpoint("127.0.0.1", distant.getLocalPort());
+            Duration timeout = HealthCheck.POSTGRESQL.timeout();
+            try {
+                assertThat(probe(address, CheckType.POSTGRESQL, timeout))
+                        .isEqualTo("TIMEOUT: no response within 200 ms");
+                await().until(() ->
+                        probe(address, CheckType.POSTGRESQL, timeout).startsWith("SUCCESS"));
+            } finally {
+                threads.shutdownNow();
+            }
         }
     }
 

@@ -2,6 +2,9 @@ package dev.holdfast.agent.control;
 
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.isolation.ControlPlaneContact;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.postgres.replication.UpstreamCheck;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
 import dev.holdfast.api.access.Scope;
@@ -9,6 +12,7 @@ import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.model.network.Endpoint;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
@@ -40,7 +44,8 @@ record AgentController(
         ReportStreamer streamer,
         ControlPlaneContact contact,
         PauseDetector pauseDetector,
-        PostgresSupervisor supervisor) {
+        PostgresSupervisor supervisor,
+        PostgresEngine engine) {
 
     private static final Logger log = LoggerFactory.getLogger(AgentController.class);
 
@@ -83,6 +88,24 @@ record AgentController(
         } catch (IOException e) {
             log.debug("The caller has closed its report stream: {}", e.getMessage());
         }
+    }
+
+    @PostMapping("/upstream-check")
+    @Operation(
+            summary = "Check the upstream",
+            description = "A standby ends its WAL stream if the machine of its upstream is silent for timeoutMillis."
+                    + " Responds with the state of the node after the check.")
+    AgentReport checkUpstream(@RequestParam @Min(100) @Max(MAX_HOLD_MILLIS) int timeoutMillis)
+            throws InterruptedException {
+        Optional<Endpoint> upstream = executor.record().upstreamAddress();
+        try {
+            if (upstream.isPresent()) {
+                new UpstreamCheck(engine.localServer()).run(upstream.get(), Duration.ofMillis(timeoutMillis));
+            }
+        } catch (PostgresException e) {
+            log.debug("Cannot check the upstream; the report shows the state of the server: {}", e.getMessage());
+        }
+        return reportBuilder.build();
     }
 
     private void recordContact(Optional<Long> epoch) {

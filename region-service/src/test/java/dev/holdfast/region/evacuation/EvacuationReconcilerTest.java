@@ -546,7 +546,7 @@ class EvacuationReconcilerTest {
         run(20);
 
         assertThat(instrumented.transactions() - before).isEqualTo(5);
-        assertThat(store.countHeld("evacuations")).isZero();
+        assertThat(store.listHeld("evacuations")).isEmpty();
     }
 
     @Test
@@ -580,7 +580,7 @@ class EvacuationReconcilerTest {
         run(10);
         assertThat(controlsOff()).isEmpty();
         run(5);
-        assertThat(store.countHeld("evacuations")).isZero();
+        assertThat(store.listHeld("evacuations")).isEmpty();
     }
 
     @Test

@@ -26,6 +26,16 @@ public interface AgentApi {
             @RequestParam Optional<PostgresState> knownState,
             @RequestParam Optional<Integer> holdMillis);
 
+    /**
+     * Makes a standby check that the machine of its upstream responds, and end its WAL stream if it does not. Agents of
+     * version 0.1 respond with status 404.
+     *
+     * @param timeoutMillis how long the machine may take to accept or refuse a connection, in milliseconds
+     * @return the state of the node after the check
+     */
+    @PostExchange("/upstream-check")
+    AgentReport checkUpstream(@RequestParam int timeoutMillis);
+
     /** Sends a command and waits briefly for it to complete. Repeat the call while the outcome is IN_PROGRESS. */
     @PostExchange("/commands")
     CommandResponse execute(@RequestBody AgentCommand command);

@@ -41,7 +41,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param fastInterval time between checks after a failure, at most {@code interval}. Defaults to {@code interval}, or
  *     {@code 250ms} for {@code POSTGRESQL} where {@code interval} and {@code timeout} allow.
  * @param timeout timeout of one check, at most {@code fastInterval}. Defaults to {@code 500ms}, or {@code 200ms} for
- *     {@code POSTGRESQL} without SQL.
+ *     {@code POSTGRESQL} without SQL. An observer extends the timeout of that check to twice the node's recent response
+ *     time, up to {@code 2s}.
  * @param rise number of fast intervals in which every check must pass for an opinion to become {@code UP}. At startup,
  *     one success is sufficient. Defaults to {@code 2}.
  * @param fall number of consecutive failures for an opinion to become {@code DOWN}. Defaults to {@code 3}.
@@ -122,6 +123,8 @@ public record HealthCheck(
     /** PostgreSQL forks a process for each check, so a healthy server should receive only a few checks per second. */
     private static final Duration POSTGRES_FAST_INTERVAL = Duration.ofMillis(250);
 
+    private static final Duration MAX_ADAPTIVE_TIMEOUT = Duration.ofSeconds(2);
+
     public static final HealthCheck DEFAULT = defaultOf(CheckType.HTTP);
 
     public static final HealthCheck POSTGRESQL = defaultOf(CheckType.POSTGRESQL);
@@ -156,7 +159,17 @@ public record HealthCheck(
         return fastInterval.orElseGet(() -> Collections.min(List.of(shortest, interval)));
     }
 
-    /** Returns the maximum time from a node failure to a DOWN opinion. */
+    /** Returns whether the timeout follows the response time. Other checks also judge how quickly a node works. */
+    public boolean hasAdaptiveTimeout() {
+        return type == CheckType.POSTGRESQL && postgresql.isEmpty();
+    }
+
+    /** Returns the longest timeout that an observer may apply. */
+    public Duration maxTimeout() {
+        return hasAdaptiveTimeout() ? Collections.max(List.of(timeout, MAX_ADAPTIVE_TIMEOUT)) : timeout;
+    }
+
+    /** Returns the maximum time from a node failure to a DOWN opinion, unless the timeout has been extended. */
     public Duration maxDetectionTime() {
         return interval.plus(effectiveFastInterval().multipliedBy(fall - 1L)).plus(timeout);
     }

@@ -28,7 +28,7 @@ final class SimulatedController {
     private static final int NEVER = 0;
 
     /** The time from one poll to the response to the next poll, as in the real service. */
-    private static final long RESPONSE_DEADLINE = INTERVAL + NodeObservation.Freshness.MAX_RESPONSE_TIME.toMillis();
+    private static final long RESPONSE_DEADLINE = INTERVAL + NodeObservation.Freshness.MIN_RESPONSE_TIMEOUT.toMillis();
 
     private record ReceivedReport(NodeObservation report, long requestedAt) {}
 

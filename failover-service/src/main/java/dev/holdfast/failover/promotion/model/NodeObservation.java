@@ -82,10 +82,10 @@ public record NodeObservation(
     public record Freshness(Duration age, boolean overdue) {
 
         /**
-         * The maximum response time of an agent, excluding long polling: up to 200 ms for the round trip, one server
-         * query, and a 400 ms pause of the node. A node that is gone refuses connections, which is detected sooner.
+         * The time that a prompt agent gets for a response, excluding long polling: up to 200 ms for the round trip, one
+         * server query, and a 400 ms pause of the node. An agent that was slow recently gets more.
          */
-        public static final Duration MAX_RESPONSE_TIME = Duration.ofMillis(700);
+        public static final Duration MIN_RESPONSE_TIMEOUT = Duration.ofMillis(700);
     }
 
     /**
@@ -119,6 +119,15 @@ public record NodeObservation(
 
     public NodeConditions conditions() {
         return exposure.conditions();
+    }
+
+    /** Returns whether the server had received WAL as a standby at most this long before the report. */
+    public boolean hasReceivedWalWithin(Duration period) {
+        return conditions()
+                .writeEvidence()
+                .lastWalReceivedAt()
+                .filter(at -> clock.reading().minus(at).compareTo(period) <= 0)
+                .isPresent();
     }
 
     public boolean isDetached() {

@@ -177,9 +177,13 @@ public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules 
      */
     public boolean isPrimaryDisconnected() {
         boolean agentLost = latestReport(primary())
-                .filter(report -> report.freshness().overdue() && report.isPrimary())
-                .filter(report -> report.age().compareTo(RECENT_AGENT_LOSS) <= 0)
-                .isPresent();
+                .map(report -> report.freshness().overdue()
+                        && report.isPrimary()
+                        && report.age().compareTo(RECENT_AGENT_LOSS) <= 0)
+                // This controller has taken over since the loss, so only the standbys know that it is recent.
+                .orElseGet(() -> otherNodes().stream()
+                        .flatMap(node -> freshReport(node).stream())
+                        .anyMatch(report -> report.hasReceivedWalWithin(RECENT_AGENT_LOSS)));
         if (!agentLost
                 || lacksQuorumGuarantee()
                 || record().activeFailover().isPresent()

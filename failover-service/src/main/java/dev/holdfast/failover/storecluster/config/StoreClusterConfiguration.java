@@ -2,14 +2,19 @@ package dev.holdfast.failover.storecluster.config;
 
 import dev.holdfast.failover.client.KubernetesClients;
 import dev.holdfast.failover.primary.FailoverClients;
+import dev.holdfast.failover.primary.PrimaryReconciler;
+import dev.holdfast.failover.primary.TakeoverReconciler;
 import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.failover.storecluster.StoreAgents;
 import dev.holdfast.failover.storecluster.StoreJournal;
+import dev.holdfast.failover.storecluster.StorePlacementReconciler;
 import dev.holdfast.failover.storecluster.StoreReconciler;
 import dev.holdfast.failover.storecluster.consensus.ConfigMapRegister;
 import dev.holdfast.failover.storecluster.consensus.ConsensusException;
 import dev.holdfast.failover.storecluster.consensus.ConsensusRegister;
 import dev.holdfast.failover.storecluster.consensus.EtcdRegister;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
@@ -52,18 +57,36 @@ class StoreClusterConfiguration {
         StoreClusterSettings.Etcd etcd = settings.etcd();
         // An unknown bundle fails the startup instead of the first request.
         etcd.sslBundle().ifPresent(bundles::getBundle);
-        return new EtcdRegister(etcd.endpoints(), etcd.key(), settings.timeout(), () -> etcdClient(etcd, bundles));
+        return new EtcdRegister(
+                etcd.endpoints(), etcd.key(), settings.timeout(), () -> etcdClient(etcd, bundles), System::nanoTime);
     }
 
     @Bean
-    StoreAgents storeAgents(StoreClusterSettings settings, FailoverClients clients) {
+    TakeoverReconciler takeoverReconciler(PrimaryReconciler primaries, ClusterStateReplica replica) {
+        return new TakeoverReconciler(primaries, replica, InstantSource.system());
+    }
+
+    /** A node of the store whose zone is unknown may share it with any primary. */
+    @Bean
+    StoreAgents storeAgents(StoreClusterSettings settings, FailoverClients clients, TakeoverReconciler takeover) {
         return new StoreAgents(
                 settings.members(),
                 settings.addresses(),
                 clients,
                 POLL_INTERVAL,
                 InstantSource.system(),
-                System::nanoTime);
+                System::nanoTime,
+                late -> takeover.suspect(
+                        zone -> late.stream().anyMatch(node -> node.isIn(zone) || !settings.hasPlacement())));
+    }
+
+    @Bean
+    StorePlacementReconciler storePlacementReconciler(
+            StoreReconciler store,
+            ClusterStateStore state,
+            ClusterStateReplica replica,
+            StoreClusterSettings settings) {
+        return new StorePlacementReconciler(store, state, replica, settings.hasPlacement());
     }
 
     /** Without this bean, readiness reports the effect of a site's loss on the store as unknown. */

@@ -7,6 +7,10 @@ public final class ConsensusException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    public ConsensusException(String message) {
+        super(message);
+    }
+
     public ConsensusException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

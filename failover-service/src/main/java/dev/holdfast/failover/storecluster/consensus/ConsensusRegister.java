@@ -23,7 +23,7 @@ public interface ConsensusRegister extends AutoCloseable {
     /**
      * Writes the value if the register still has the expected version.
      *
-     * @return the new version; empty if the register has another version
+     * @return the new version; empty if the register has another version, except perhaps if it has this value
      * @throws ConsensusException as {@link #read} does; the value may or may not have been written
      */
     Optional<String> compareAndSet(String expectedVersion, String value);

@@ -37,8 +37,6 @@ class EtcdRegisterIT {
                         "etcd.endpoints",
                         "http://127.0.0.1:" + FreePort.find() + ",http://127.0.0.1:" + silent.getLocalPort() + ","
                                 + etcd.url()))) {
-            assertThatThrownBy(register::read).isInstanceOf(ConsensusException.class);
-            assertThatThrownBy(register::read).hasMessageContaining(silent.getLocalPort() + ": no response within");
             ConsensusRegister.Entry empty = awaitRead(register);
             assertThat(empty.value()).isEmpty();
 
@@ -46,8 +44,24 @@ class EtcdRegisterIT {
             assertThat(register.compareAndSet(empty.version(), "stale")).isEmpty();
             String second = register.compareAndSet(first, "two").orElseThrow();
             assertThat(register.compareAndSet(first, "stale")).isEmpty();
+            assertThat(register.compareAndSet(first, "two"))
+                    .as("a repeated request")
+                    .contains(second);
 
             assertThat(register.read()).isEqualTo(new ConsensusRegister.Entry(second, Optional.of("two")));
+        }
+    }
+
+    @Test
+    void namesTheFailureOfEachMember() throws Exception {
+        int closed = FreePort.find();
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ConsensusRegister register = open(Map.of(
+                        "etcd.endpoints",
+                        "http://127.0.0.1:" + closed + ",http://127.0.0.1:" + silent.getLocalPort()))) {
+            assertThatThrownBy(register::read)
+                    .hasMessageContainingAll(
+                            closed + ": Connection refused", silent.getLocalPort() + ": no response within");
         }
     }
 

@@ -53,6 +53,16 @@ public final class FeedTransport {
         this.filters = filters;
     }
 
+    /** A response with an error status. */
+    static final class ErrorResponseException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        ErrorResponseException(String message) {
+            super(message);
+        }
+    }
+
     List<URI> addresses() {
         return addresses.get();
     }
@@ -85,7 +95,8 @@ public final class FeedTransport {
         if (status != HttpURLConnection.HTTP_OK) {
             try (InputStream body = connection.getErrorStream()) {
                 byte[] problem = body == null ? new byte[0] : body.readNBytes(MAX_ERROR_BYTES);
-                throw new IOException(CallFailures.describe(status, new String(problem, StandardCharsets.UTF_8)));
+                throw new ErrorResponseException(
+                        CallFailures.describe(status, new String(problem, StandardCharsets.UTF_8)));
             }
         }
         try (BufferedReader body =

@@ -59,7 +59,8 @@ public final class RoutingFeedClient implements AutoCloseable {
     private final Map<URI, Instant> reportedSilence = new HashMap<>();
     private volatile boolean closed;
 
-    private record Failure(long atNanos, String reason, boolean readTimedOut) {}
+    /** @param responded whether the replica sent an error response, as it does while the store fails over */
+    private record Failure(long atNanos, String reason, boolean readTimedOut, boolean responded) {}
 
     /**
      * Creates the client.
@@ -129,7 +130,12 @@ public final class RoutingFeedClient implements AutoCloseable {
     private synchronized Optional<URI> claim(List<URI> addresses) throws InterruptedException {
         long now = nanoClock.getAsLong();
         failures.values().removeIf(failure -> now - failure.atNanos() > RECENT_FAILURE.toNanos());
+        // A replica in a lost site holds a source until its timeout, so the other is kept for those that respond.
+        boolean needsRunningReplica = connected.isEmpty()
+                && claimed.stream().anyMatch(address -> !hasResponded(address))
+                && addresses.stream().anyMatch(this::hasResponded);
         Optional<URI> next = addresses.stream()
+                .filter(address -> !needsRunningReplica || hasResponded(address))
                 .filter(address -> !claimed.contains(address) && sinceFailure(address, now) >= RETRY_DELAY.toNanos())
                 .max(Comparator.comparingLong(address -> sinceFailure(address, now)));
         next.ifPresent(claimed::add);
@@ -137,6 +143,11 @@ public final class RoutingFeedClient implements AutoCloseable {
             pause(now + RETRY_DELAY.toNanos());
         }
         return next;
+    }
+
+    private boolean hasResponded(URI address) {
+        Failure failure = failures.get(address);
+        return failure != null && failure.responded();
     }
 
     private void pause(long deadline) throws InterruptedException {
@@ -232,7 +243,11 @@ public final class RoutingFeedClient implements AutoCloseable {
         reportedSilence.remove(source);
         feed.forget(source);
         boolean readTimedOut = cause instanceof SocketTimeoutException;
-        Failure failure = new Failure(nanoClock.getAsLong(), cause.toString(), readTimedOut);
+        Failure failure = new Failure(
+                nanoClock.getAsLong(),
+                cause.toString(),
+                readTimedOut,
+                cause instanceof FeedTransport.ErrorResponseException);
         Failure previous = failures.put(source, failure);
         if (!closed && (previous == null || !previous.reason().equals(failure.reason()))) {
             log.warn(

@@ -161,6 +161,14 @@ public final class LocalServer {
         return postmaster.isRunning();
     }
 
+    /** Sends SIGTERM to a child of the postmaster, if it exists. {@code pg_terminate_backend} ignores auxiliary processes. */
+    public void terminateProcess(long pid) {
+        Optional<ProcessHandle> server = postmaster.process();
+        ProcessHandle.of(pid)
+                .filter(process -> server.isPresent() && process.parent().equals(server))
+                .ifPresent(ProcessHandle::destroy);
+    }
+
     public boolean isStopping() {
         return postmaster.isStopping();
     }

@@ -66,10 +66,22 @@ record PostgresLeases(StoreTransactions transactions, JdbcClient jdbc) implement
     }
 
     @Override
-    public int countHeld(String prefix) {
-        return transactions.runInAutocommit(
-                () -> jdbc.sql("""
-                        SELECT count(*) FROM lease
-                        WHERE starts_with(name, :prefix) AND expires_at > clock_timestamp()""").param("prefix", prefix).query(Integer.class).single());
+    public void expireEarly(Collection<String> names, Duration remaining) {
+        transactions.runInAutocommit(() -> jdbc.sql("""
+                        UPDATE lease SET expires_at = now()
+                        WHERE name = ANY(:names)
+                            AND expires_at > now() AND expires_at <= now() + :millis * interval '1 millisecond'""")
+                .param("names", names.toArray(String[]::new))
+                .param("millis", remaining.toMillis())
+                .update());
+    }
+
+    @Override
+    public List<String> listHeld(String prefix) {
+        return transactions.runInAutocommit(() -> jdbc.sql(
+                        "SELECT name FROM lease WHERE starts_with(name, :prefix) AND expires_at > clock_timestamp()")
+                .param("prefix", prefix)
+                .query((row, _) -> row.getString("name"))
+                .list());
     }
 }

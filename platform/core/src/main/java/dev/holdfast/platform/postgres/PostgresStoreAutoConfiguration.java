@@ -80,7 +80,7 @@ public class PostgresStoreAutoConfiguration {
 
     @Bean
     static StoreConnections storeConnections() {
-        return new StoreConnections();
+        return new StoreConnections(System::nanoTime);
     }
 
     @Bean

@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,12 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     /** While one host can commit, the checks of the others only keep their connections ready. */
     private static final Duration STANDBY_CHECK_INTERVAL = Duration.ofSeconds(3);
 
+    /** Applies to the connected hosts while the primary is silent or there is none. */
+    private static final Duration SEARCH_INTERVAL = Duration.ofMillis(100);
+
+    /** A primary that has passed no check for this long is replaced as soon as another host can commit. */
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(1);
+
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CHECK_LOGIN_READ_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PRIMARY_WAIT_TIMEOUT = Duration.ofSeconds(3);
@@ -70,6 +77,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     private final Map<String, String> urlsByHost = new LinkedHashMap<>();
     private final Properties properties;
     private final Runnable onPrimaryLost;
+    private final LongSupplier nanoClock;
     private final StopSignal closed = new StopSignal();
     private final Map<String, String> obstacles = new TreeMap<>();
 
@@ -78,6 +86,9 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
 
     /** Complete while a host can commit. */
     private volatile CompletableFuture<String> primary = new CompletableFuture<>();
+
+    /** When the primary last passed a check. */
+    private long confirmedAt;
 
     /** Ends the waits for the next checks of the standbys. */
     private StopSignal primaryLost = new StopSignal();
@@ -89,7 +100,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
      * @param onPrimaryLost called after the connections to a host were aborted
      * @throws IllegalArgumentException unless the URL {@linkplain #hasSeveralHosts has several hosts}
      */
-    PrimaryDataSource(String url, Properties properties, Runnable onPrimaryLost) {
+    PrimaryDataSource(String url, Properties properties, Runnable onPrimaryLost, LongSupplier nanoClock) {
         Matcher parts = URL.matcher(url);
         if (!parts.matches()) {
             throw new IllegalArgumentException("spring.datasource.url must list several hosts");
@@ -102,6 +113,7 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
         }
         this.properties = properties;
         this.onPrimaryLost = onPrimaryLost;
+        this.nanoClock = nanoClock;
     }
 
     static boolean hasSeveralHosts(@Nullable String url) {
@@ -214,46 +226,71 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
                         row.next();
                         recordCheck(host, row.getString(1));
                     }
-                } while (awaitNextCheck(host));
+                } while (awaitNextCheck(host, SEARCH_INTERVAL));
             } catch (SQLException | RuntimeException e) {
                 recordCheck(host, "is unavailable (" + e.getMessage() + ")");
             }
-        } while (awaitNextCheck(host));
+        } while (awaitNextCheck(host, CHECK_INTERVAL));
     }
 
     /** Returns false if the data source is closed. */
-    private boolean awaitNextCheck(String host) {
-        StopSignal lost;
-        boolean isStandby;
-        synchronized (this) {
-            lost = primaryLost;
-            isStandby = !primary.getNow(host).equals(host);
+    private boolean awaitNextCheck(String host, Duration searchInterval) {
+        if (host.equals(primary.getNow(""))) {
+            return !closed.await(CHECK_INTERVAL);
         }
-        if (isStandby) {
-            lost.await(STANDBY_CHECK_INTERVAL);
+        long due = nanoClock.getAsLong() + STANDBY_CHECK_INTERVAL.toNanos();
+        Duration pause = searchInterval;
+        while (!closed.await(Duration.ZERO)) {
+            StopSignal lost;
+            long remaining;
+            synchronized (this) {
+                lost = primaryLost;
+                remaining = Math.min(due - nanoClock.getAsLong(), untilPrimaryIsSilent());
+            }
+            if (remaining <= 0) {
+                break;
+            }
+            lost.await(Duration.ofNanos(remaining));
+            pause = Duration.ZERO;
         }
-        return !closed.await(isStandby ? Duration.ZERO : CHECK_INTERVAL);
+        return !closed.await(pause);
     }
 
-    /** Keeps the current primary for as long as it can commit. */
+    /** Returns nanoseconds, and zero or less if the primary is silent or there is none. */
+    private synchronized long untilPrimaryIsSilent() {
+        return primary.isDone() ? confirmedAt + SILENT_AFTER.toNanos() - nanoClock.getAsLong() : 0;
+    }
+
+    /** Keeps the current primary for as long as it shows that it can commit. */
     private synchronized void recordCheck(String host, @Nullable String obstacle) {
-        if (obstacle == null) {
-            obstacles.remove(host);
-            if (primary.complete(host)) {
-                log.info("The store's primary is {}", host);
+        String current = primary.getNow("");
+        if (obstacle != null) {
+            obstacles.put(host, obstacle);
+            if (host.equals(current)) {
+                abandon(host, obstacle);
             }
             return;
         }
-        obstacles.put(host, obstacle);
-        if (host.equals(primary.getNow(""))) {
-            log.warn("Closing the connections to the store at {}, which {}", host, obstacle);
-            primary = new CompletableFuture<>();
-            primaryLost.stop();
-            primaryLost = new StopSignal();
-            connections.forEach(PrimaryDataSource::discard);
-            connections.clear();
-            onPrimaryLost.run();
+        obstacles.remove(host);
+        if (primary.isDone() && !host.equals(current) && untilPrimaryIsSilent() <= 0) {
+            abandon(current, "is silent while " + host + " can commit");
         }
+        if (primary.complete(host)) {
+            log.info("The store's primary is {}", host);
+        }
+        if (host.equals(primary.getNow(""))) {
+            confirmedAt = nanoClock.getAsLong();
+        }
+    }
+
+    private synchronized void abandon(String host, String obstacle) {
+        log.warn("Closing the connections to the store at {}, which {}", host, obstacle);
+        primary = new CompletableFuture<>();
+        primaryLost.stop();
+        primaryLost = new StopSignal();
+        connections.forEach(PrimaryDataSource::discard);
+        connections.clear();
+        onPrimaryLost.run();
     }
 
     private static void discard(CompletableFuture<Connection> connection) {

@@ -7,16 +7,17 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.LongSupplier;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 
 /** Makes a pool whose URL has several hosts follow the store's primary, and opens connections outside a pool. */
-final class StoreConnections implements DestructionAwareBeanPostProcessor {
+record StoreConnections(LongSupplier nanoClock) implements DestructionAwareBeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (bean instanceof HikariDataSource pool && PrimaryDataSource.hasSeveralHosts(pool.getJdbcUrl())) {
             PrimaryDataSource source =
-                    new PrimaryDataSource(pool.getJdbcUrl(), driverProperties(pool), () -> evictAll(pool));
+                    new PrimaryDataSource(pool.getJdbcUrl(), driverProperties(pool), () -> evictAll(pool), nanoClock);
             pool.setDataSource(source);
             source.start(Thread.ofPlatform().name("store-host-", 1).daemon().factory());
         }

@@ -70,6 +70,8 @@ public final class Controller<K> {
 
     private volatile boolean keysFollowState;
 
+    private volatile Members members = Members.UNKNOWN;
+
     /** Accessed only by the lease task. */
     private long rebalanceAt;
 
@@ -101,6 +103,18 @@ public final class Controller<K> {
             refreshKeys();
         } else {
             slot.task.request();
+        }
+    }
+
+    /**
+     * Takes the key's lease without waiting for it to expire, provided that its holder has missed a renewal. Call it
+     * repeatedly while the key's work is urgent. See {@link dev.holdfast.platform.store.Leases#expireEarly}.
+     */
+    public void takeOver(K key) {
+        Slot slot = slots.get(key);
+        if (slot != null) {
+            slot.urgentUntil = nanoTime() + options.renewalInterval().toNanos();
+            leaseTask.request();
         }
     }
 
@@ -250,14 +264,18 @@ public final class Controller<K> {
         try {
             Set<String> desired = new HashSet<>();
             slots.values().stream().filter(Slot::claimsLease).forEach(slot -> slot.leaseName.ifPresent(desired::add));
-            boolean balance = slots.size() > 1 && slots.keySet().stream().anyMatch(reconciler::canRebalance);
+            Set<String> urgent = new HashSet<>();
+            slots.values().stream().filter(Slot::isUrgent).forEach(slot -> slot.leaseName.ifPresent(urgent::add));
+            boolean balance = reconciler.location().isPresent()
+                    ? !slots.isEmpty()
+                    : slots.size() > 1 && slots.keySet().stream().anyMatch(reconciler::canRebalance);
             boolean renewal = leases.isRenewalDue();
             if (balance) {
-                desired.add(memberPrefix() + runtime.holder());
+                desired.add(Members.leaseName(options.name(), runtime.holder(), reconciler.location()));
             }
             Set<String> changed = new HashSet<>();
             try {
-                leases.update(desired, changed::add);
+                leases.update(desired, urgent, changed::add);
             } finally {
                 slots.values().stream()
                         .filter(slot -> slot.leaseName.filter(changed::contains).isPresent())
@@ -286,21 +304,16 @@ public final class Controller<K> {
         return desired.isEmpty() ? Optional.empty() : Optional.of(leases.untilRenewal());
     }
 
-    /** Each replica holds one lease with this prefix, so that the replicas can count each other. */
-    private String memberPrefix() {
-        return options.name() + "-member/";
-    }
-
     /**
      * Gives up keys while this replica has more than its share. Free leases are always acquired at once, because their
      * holder may have died, so a replica that starts later gets keys only this way.
      */
     private void rebalance() {
-        int replicas = Math.max(1, runtime.leases().countHeld(memberPrefix()));
+        members = new Members(runtime.leases().listHeld(Members.prefix(options.name())));
         List<Slot> owned = slots.values().stream()
                 .filter(slot -> slot.isOwned() && slot.claimsLease())
                 .toList();
-        int excess = owned.size() - Math.ceilDiv(slots.size(), replicas);
+        int excess = owned.size() - members.share(slots.size());
         if (excess > 0) {
             // A few at a time, because a key is not reconciled until another replica has acquired it.
             owned.stream()
@@ -337,6 +350,7 @@ public final class Controller<K> {
         private volatile boolean running;
         private volatile long startedAt;
         private volatile long suspendedUntil = nanoTime();
+        private volatile long urgentUntil = nanoTime();
 
         private boolean hasState;
         private int failures;
@@ -369,8 +383,16 @@ public final class Controller<K> {
             return running && nanoTime() - startedAt >= STUCK_AFTER.toNanos();
         }
 
+        boolean isUrgent() {
+            return nanoTime() - urgentUntil < 0;
+        }
+
+        private boolean isLeftToOthers() {
+            return !isUrgent() && reconciler.avoidsLocation(key) && members.spanLocations();
+        }
+
         boolean claimsLease() {
-            return running ? !isStuck() : exists && nanoTime() - suspendedUntil >= 0;
+            return running ? !isStuck() : exists && nanoTime() - suspendedUntil >= 0 && !isLeftToOthers();
         }
 
         Optional<Duration> run() {

@@ -33,6 +33,11 @@ public record ControllerOptions(
         return leaseDuration.dividedBy(3);
     }
 
+    /** A lease with less time left has missed its renewal by a quarter of the interval. */
+    Duration remainingAfterMissedRenewal() {
+        return leaseDuration.minus(renewalInterval().multipliedBy(5).dividedBy(4));
+    }
+
     boolean hasWorkerPerKey() {
         return workers == WORKER_PER_KEY;
     }

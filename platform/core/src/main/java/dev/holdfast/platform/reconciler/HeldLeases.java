@@ -101,14 +101,21 @@ final class HeldLeases {
     /**
      * Releases the leases that are not desired, and acquires or renews the desired ones that are due.
      *
+     * @param urgent those that are taken from a holder that has missed a renewal
      * @param changed receives the name of each lease that was released, lost, acquired or became valid again
      * @throws StoreUnavailableException if the store is unavailable
      */
-    void update(Set<String> desired, Consumer<String> changed) {
+    void update(Set<String> desired, Set<String> urgent, Consumer<String> changed) {
         releaseAllExcept(desired, changed);
         long requestedAt = nanoTime();
         boolean renew = isRenewalDue();
-        boolean retry = requestedAt - acquireAt >= 0;
+        List<String> toTake = urgent.stream()
+                .filter(name -> desired.contains(name) && !grants.containsKey(name))
+                .toList();
+        if (!toTake.isEmpty()) {
+            runtime.leases().expireEarly(toTake, options.remainingAfterMissedRenewal());
+        }
+        boolean retry = requestedAt - acquireAt >= 0 || !toTake.isEmpty();
         List<String> names = desired.stream()
                 .filter(name -> renew || (!grants.containsKey(name) && (retry || !attempted.contains(name))))
                 .toList();

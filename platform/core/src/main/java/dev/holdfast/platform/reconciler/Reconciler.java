@@ -58,4 +58,14 @@ public interface Reconciler<K> {
     default boolean canRebalance(K key) {
         return false;
     }
+
+    /** Returns where this replica runs, such as its zone, if keys may {@linkplain #avoidsLocation avoid} that. */
+    default Optional<String> location() {
+        return Optional.empty();
+    }
+
+    /** Returns whether the key should be left to a replica in another location, if there is one. Called from any thread. */
+    default boolean avoidsLocation(K key) {
+        return false;
+    }
 }

@@ -47,7 +47,7 @@ public final class ClusterStateReplica implements Supplier<ClusterState>, AutoCl
     /** The maximum delay that a lost notification can cause. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     /**
      * A follower thread that is blocked on a dead connection outlives {@link #close} by at most the connection's

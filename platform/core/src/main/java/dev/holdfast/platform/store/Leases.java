@@ -39,6 +39,12 @@ public interface Leases {
     /** Releases each lease as {@link #release} does, in one round trip. */
     void releaseAll(Collection<Lease> leases);
 
-    /** Returns the number of currently held leases whose names start with {@code prefix}, across all holders. */
-    int countHeld(String prefix);
+    /**
+     * Ends each of these leases now if it would expire within {@code remaining}, whoever holds it. Its holder finds out
+     * at its next transaction or renewal, so this must not be used where safety depends on the time of expiry.
+     */
+    void expireEarly(Collection<String> names, Duration remaining);
+
+    /** Returns the names of the currently held leases that start with {@code prefix}, across all holders. */
+    List<String> listHeld(String prefix);
 }

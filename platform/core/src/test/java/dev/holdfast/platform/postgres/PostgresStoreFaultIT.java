@@ -187,7 +187,7 @@ class PostgresStoreFaultIT extends StoreFaultTestBase {
 
     private PrimaryDataSource followPrimary(String options) {
         String url = "jdbc:postgresql://" + server.address() + ",127.0.0.1:1/postgres?user=postgres&" + options;
-        PrimaryDataSource source = new PrimaryDataSource(url, new Properties(), () -> {});
+        PrimaryDataSource source = new PrimaryDataSource(url, new Properties(), () -> {}, System::nanoTime);
         source.start(Thread.ofVirtual().factory());
         return source;
     }

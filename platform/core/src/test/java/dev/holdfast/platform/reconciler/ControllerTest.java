@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -29,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ControllerTest {
@@ -211,6 +213,68 @@ class ControllerTest {
     }
 
     @Test
+    void leavesKeysToReplicasInOtherLocationsWhileThereAreAny() {
+        List<Replica> replicas = Stream.of("east", "east", "west", "north")
+                .map(location -> {
+                    Replica replica = new Replica(UUID.randomUUID().toString(), "a", "b", "c", "d", "e", "f");
+                    replica.rebalance = true;
+                    replica.location = Optional.of(location);
+                    replica.avoids = location.equals("east");
+                    return replica;
+                })
+                .toList();
+        Replica[] all = replicas.toArray(Replica[]::new);
+        step(1, all[0]);
+
+        step(150, all);
+        replicas.forEach(replica -> replica.released.clear());
+        step(50, all);
+
+        assertThat(replicas)
+                .extracting(replica ->
+                        replica.keys.stream().filter(replica.controller::owns).count())
+                .containsExactly(0L, 0L, 3L, 3L);
+        assertThat(replicas).as("the keys stay where they are").allMatch(replica -> replica.released.isEmpty());
+
+        step(50, all[0]);
+
+        assertThat(all[0].keys).allMatch(all[0].controller::owns);
+    }
+
+    @Test
+    void avoidsNoLocationWhileAReplicaHasNone() {
+        Replica located = new Replica("one", "a", "b");
+        Replica older = new Replica("two", "a", "b");
+        located.location = Optional.of("east");
+        located.avoids = true;
+        located.rebalance = true;
+        older.rebalance = true;
+
+        step(50, located, older);
+
+        assertThat(located.keys).filteredOn(located.controller::owns).hasSize(1);
+    }
+
+    @Test
+    void takesOverOnlyFromAHolderThatHasMissedARenewal() {
+        Replica holder = new Replica("one", "a");
+        Replica other = new Replica("two", "a");
+        step(1, holder, other);
+        for (int i = 0; i < 20; i++) {
+            other.controller.takeOver("a");
+            step(1, holder, other);
+        }
+        assertThat(other.calls).isEmpty();
+
+        for (int i = 0; i < 8; i++) {
+            other.controller.takeOver("a");
+            step(1, other);
+        }
+
+        assertThat(other.calls).as("after at most 2.4 s of a lease of 3 s").isNotEmpty();
+    }
+
+    @Test
     void extrapolatesTheStoreClockBetweenRenewals() {
         Replica replica = new Replica("one", "a");
         List<Instant> times = new ArrayList<>();
@@ -368,6 +432,8 @@ class ControllerTest {
         BiConsumer<String, ReconcileContext> action = (_, _) -> {};
         boolean sharedLease;
         boolean rebalance;
+        boolean avoids;
+        Optional<String> location = Optional.empty();
 
         Replica(String holder, String... initialKeys) {
             keys.addAll(List.of(initialKeys));
@@ -408,6 +474,16 @@ class ControllerTest {
         }
 
         @Override
+        public Optional<String> location() {
+            return location;
+        }
+
+        @Override
+        public boolean avoidsLocation(String key) {
+            return avoids;
+        }
+
+        @Override
         public boolean canRebalance(String key) {
             return rebalance;
         }
@@ -424,8 +500,13 @@ class ControllerTest {
         }
 
         @Override
-        public int countHeld(String prefix) {
-            return store.countHeld(prefix);
+        public void expireEarly(Collection<String> names, Duration remaining) {
+            store.expireEarly(names, remaining);
+        }
+
+        @Override
+        public List<String> listHeld(String prefix) {
+            return store.listHeld(prefix);
         }
     }
 }

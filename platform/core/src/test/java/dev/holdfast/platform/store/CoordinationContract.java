@@ -290,16 +290,29 @@ abstract class CoordinationContract extends StoreContractBase {
     }
 
     @Test
-    void countsHeldLeasesByPrefix() {
+    void listsHeldLeasesByPrefix() {
         Lease first = leases.acquire("work 1", "one", LONG).orElseThrow();
         assertThat(leases.acquire("work 2", "two", Duration.ofSeconds(10))).isPresent();
         assertThat(leases.acquire("rest 1", "two", LONG)).isPresent();
-        assertThat(leases.countHeld("work ")).isEqualTo(2);
+        assertThat(leases.listHeld("work ")).containsExactlyInAnyOrder("work 1", "work 2");
 
         leases.release(first);
-        assertThat(leases.countHeld("work ")).isEqualTo(1);
+        assertThat(leases.listHeld("work ")).containsExactly("work 2");
         advanceClock(Duration.ofSeconds(11));
-        assertThat(leases.countHeld("work ")).isZero();
+        assertThat(leases.listHeld("work ")).isEmpty();
+    }
+
+    @Test
+    void expiresEarlyOnlyTheNamedLeasesWithLittleTimeLeft() {
+        leases.acquireAll(List.of("old", "other"), "one", Duration.ofSeconds(10));
+        leases.acquireAll(List.of("renewed"), "one", Duration.ofSeconds(50));
+
+        leases.expireEarly(List.of("old", "renewed"), Duration.ofSeconds(20));
+
+        assertThat(leases.acquireAll(List.of("old", "other", "renewed"), "two", LONG))
+                .singleElement()
+                .returns("old", Lease::name)
+                .returns(2L, Lease::fencingToken);
     }
 
     @Test

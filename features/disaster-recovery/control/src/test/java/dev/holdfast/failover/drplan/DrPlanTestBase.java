@@ -152,7 +152,8 @@ abstract class DrPlanTestBase {
                     state,
                     new FailoverClients(clusters.agentClients, clusters.web, Runnable::run),
                     new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
-                    new FailoverMetrics(meters, store, new AvailabilityRecorder(new InMemoryAvailabilityHistory()))));
+                    new FailoverMetrics(meters, store, new AvailabilityRecorder(new InMemoryAvailabilityHistory())),
+                    Optional.empty()));
     private Controller<OperationId> engine = newEngine();
 
     @BeforeEach

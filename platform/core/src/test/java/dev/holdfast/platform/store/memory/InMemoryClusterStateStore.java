@@ -215,11 +215,20 @@ public final class InMemoryClusterStateStore
     }
 
     @Override
-    public int countHeld(String prefix) {
-        return ifAvailable(() -> Math.toIntExact(committed.leases.values().stream()
+    public void expireEarly(Collection<String> names, Duration remaining) {
+        releaseAll(ifAvailable(() -> committed.leases.values().stream()
+                .filter(lease ->
+                        names.contains(lease.name()) && !lease.expiresAt().isAfter(now().plus(remaining)))
+                .toList()));
+    }
+
+    @Override
+    public List<String> listHeld(String prefix) {
+        return ifAvailable(() -> committed.leases.values().stream()
                 .filter(lease ->
                         lease.name().startsWith(prefix) && lease.expiresAt().isAfter(now()))
-                .count()));
+                .map(Lease::name)
+                .toList());
     }
 
     @Override
