@@ -46,8 +46,21 @@ public final class DelayedLink implements AutoCloseable {
         return Stream.of("/usr/bin", "/usr/local/bin").anyMatch(directory -> Files.exists(Path.of(directory, program)));
     }
 
-    /** Minimum and maximum round-trip time. Each direction gets half, chosen randomly for each frame. */
-    public record Latency(Duration min, Duration max) {
+    /**
+     * Minimum and maximum round-trip time. Each direction gets half, chosen randomly for each frame.
+     *
+     * @param lossPercent the share of frames that are dropped in each direction
+     */
+    public record Latency(Duration min, Duration max, double lossPercent) {
+
+        public Latency(Duration min, Duration max) {
+            this(min, max, 0);
+        }
+
+        /** Returns the latency of each of two links that have this one in sequence. */
+        public Latency halved() {
+            return new Latency(min.dividedBy(2), max.dividedBy(2), lossPercent / 2);
+        }
 
         /** Formats the one-way delay for {@code wirefilter}: the mean and the variation, in milliseconds. */
         private String oneWayDelay() {
@@ -80,15 +93,20 @@ public final class DelayedLink implements AutoCloseable {
 
     /** Starts delaying frames. */
     void setLatency(Latency latency) throws IOException {
+        configure("delay " + latency.oneWayDelay());
+        configure("loss " + latency.lossPercent());
+    }
+
+    private void configure(String command) throws IOException {
         try (SocketChannel filter = SocketChannel.open(UnixDomainSocketAddress.of(controlSocket))) {
             ByteBuffer response = ByteBuffer.allocate(RESPONSE_BYTES);
             filter.read(response); // Skip the banner.
-            filter.write(ByteBuffer.wrap(("delay " + latency.oneWayDelay() + "\n").getBytes(StandardCharsets.UTF_8)));
+            filter.write(ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.UTF_8)));
             response.clear();
             filter.read(response);
             String message = new String(response.array(), 0, response.position(), StandardCharsets.UTF_8);
             if (!message.contains("Success")) {
-                throw new IOException("wirefilter rejected the delay: " + message.strip());
+                throw new IOException("wirefilter rejected \"" + command + "\": " + message.strip());
             }
         }
     }

@@ -3,6 +3,8 @@ package dev.holdfast.endtoend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,7 +75,7 @@ public final class NetworkNamespace implements AutoCloseable {
      *
      * @param directory directory for the files of the link's helper programs
      */
-    static NetworkNamespace createWithDelayedLink(int number, Path directory) throws IOException {
+    public static NetworkNamespace createWithDelayedLink(int number, Path directory) throws IOException {
         return create(number, namespace -> namespace.connect(directory));
     }
 
@@ -117,7 +119,7 @@ public final class NetworkNamespace implements AutoCloseable {
     }
 
     /** Sets the round-trip time between the host and the namespace. */
-    void setLatency(DelayedLink.Latency latency) throws IOException {
+    public void setLatency(DelayedLink.Latency latency) throws IOException {
         delayedLink
                 .orElseThrow(
                         () -> new IllegalStateException("namespace " + name + " was created without a delayed link"))
@@ -171,6 +173,22 @@ public final class NetworkNamespace implements AutoCloseable {
     /** Undoes every {@link #dropPacketsTo}. */
     public void restoreRoutes() throws IOException {
         ip("-n", name, "route", "flush", "via", BLACKHOLE_ROUTER);
+    }
+
+    /** Suspends the processes in these namespaces with one command. One that is forked meanwhile is suspended next. */
+    public static void freezeProcesses(List<NetworkNamespace> namespaces) throws IOException {
+        Set<String> frozen = new HashSet<>();
+        while (true) {
+            List<String> pids = new ArrayList<>();
+            for (NetworkNamespace namespace : namespaces) {
+                ip("netns", "pids", namespace.name).lines().filter(frozen::add).forEach(pids::add);
+            }
+            if (pids.isEmpty()) {
+                return;
+            }
+            // A process may have exited since it was listed.
+            SystemCommand.run("sh", "-c", "kill -s STOP " + String.join(" ", pids) + " || true");
+        }
     }
 
     /** Kills every process in the namespace, including those that are forked meanwhile. */

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdfast.endtoend.site.LoopDisk;
 import dev.holdfast.endtoend.site.SiteLoss;
+import dev.holdfast.endtoend.site.SiteOptions;
+import dev.holdfast.endtoend.site.SiteProcess;
+import dev.holdfast.endtoend.site.SiteTraffic;
 import dev.holdfast.endtoend.site.ThreeSites;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +35,7 @@ class SiteLossIT {
     @Test
     void resumesWritesWhenASiteIsKilledAndNamesTheProcessesOfALostSite(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
+        try (ThreeSites installation = ThreeSites.start(directory, SiteOptions.DEFAULT.colocated())) {
             assertSurvives(installation, SiteLoss.KILL);
 
             ControlApi control = installation.control(installation.sites().getFirst());
@@ -56,15 +60,40 @@ class SiteLossIT {
     @Test
     void resumesWritesWithoutLossWhenTheSiteIsPartitioned(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
+        try (ThreeSites installation = ThreeSites.start(directory, SiteOptions.DEFAULT.colocated())) {
             assertSurvives(installation, SiteLoss.PARTITION);
         }
     }
 
+    @Test
+    void separatesThePrimariesAndRecoversFromThePowerLossOfAllSites(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        assumeTrue(
+                "true".equals(System.getenv("CI"))
+                        || LoopDisk.unavailableReason().isEmpty(),
+                () -> LoopDisk.unavailableReason().orElseThrow());
+        try (ThreeSites installation =
+                        ThreeSites.start(directory, SiteOptions.DEFAULT.with(SiteOptions.Storage.LOOP_DISKS));
+                SiteTraffic traffic = SiteTraffic.start(installation, SiteTraffic.Commit.QUORUM)) {
+            installation.awaitSeparation();
+            assertThat(installation.epoch(SiteProcess.DATABASE)).isOne();
+
+            installation.cutPower(installation.sites());
+
+            assertThat(installation.repair()).isEmpty();
+            assertThat(traffic.awaitWrites()).isTrue();
+            SiteTraffic.Result result = traffic.finish();
+            assertThat(result.lostRows()).isEmpty();
+            assertThat(result.lostRevisions()).isEmpty();
+            assertThat(result.splitBrain()).isEmpty();
+        }
+    }
+
     private static void assertSurvives(ThreeSites installation, SiteLoss loss) throws Exception {
-        SiteLoss.Result result = loss.run(installation, installation.colocatePrimariesWithController());
+        SiteLoss.Result result = loss.run(installation, installation.primarySite(SiteProcess.DATABASE));
 
         System.out.println(loss + ": " + result);
+        result.timeline().forEach(System.out::println);
         System.out.println("HTTP: " + result.traffic().http());
         assertThat(result.roles()).containsExactly("store", "database", "controller");
         assertThat(result.stuck()).isEmpty();

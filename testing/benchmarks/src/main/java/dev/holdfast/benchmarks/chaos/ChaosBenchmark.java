@@ -6,6 +6,7 @@ import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.benchmarks.chaos.ChaosSchedule.Round;
 import dev.holdfast.endtoend.site.History;
+import dev.holdfast.endtoend.site.SiteOptions;
 import dev.holdfast.endtoend.site.SiteProcess;
 import dev.holdfast.endtoend.site.SiteTraffic;
 import dev.holdfast.endtoend.site.ThreeSites;
@@ -83,7 +84,8 @@ final class ChaosBenchmark extends Benchmark {
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
-        try (ThreeSites installation = ThreeSites.start(data.resolve("holdfast"), ThreeSites.Storage.SMALL_DISKS)) {
+        try (ThreeSites installation =
+                ThreeSites.start(data.resolve("holdfast"), SiteOptions.DEFAULT.with(SiteOptions.Storage.SMALL_DISKS))) {
             return runRounds(installation);
         }
     }

@@ -1,30 +1,59 @@
 package dev.holdfast.benchmarks.chaos;
 
+import dev.holdfast.benchmarks.BaselineOptions;
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
 import dev.holdfast.benchmarks.MarkdownTable;
+import dev.holdfast.benchmarks.Median;
 import dev.holdfast.benchmarks.ResultLine;
+import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.benchmarks.failover.PatroniBaseline;
-import dev.holdfast.endtoend.site.Site;
 import dev.holdfast.endtoend.site.SiteLoss;
+import dev.holdfast.endtoend.site.SiteOptions;
+import dev.holdfast.endtoend.site.SiteProcess;
 import dev.holdfast.endtoend.site.ThreeSites;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Loses each site in turn, starting with one that is arranged to hold both primaries and the active controller. */
+/** Loses the site of the database's primary. Real failures are rare, so each run has a new installation. */
 @Command(
         name = "site-loss.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
         description = "Measures the write outage and data loss when one of three sites is killed or partitioned.")
 final class SiteLossBenchmark extends Benchmark {
+
+    /** Twelve JVMs start on the same cores, which makes the timeouts grow. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(45);
+
+    /** What is measured. */
+    private enum Subject {
+        /** The store's primary and the controller are in the lost site too. */
+        COLOCATED,
+        /** Holdfast places them. */
+        DEFAULT,
+        /** Version 0.1.0, colocated. */
+        BASELINE,
+        PATRONI;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private record Run(Subject subject, SiteLoss fault, Duration outage) {}
 
     @Option(
             names = "--faults",
@@ -35,9 +64,33 @@ final class SiteLossBenchmark extends Benchmark {
     private List<SiteLoss> faults = List.of();
 
     @Option(
+            names = "--placements",
+            paramLabel = "PLACEMENT",
+            split = ",",
+            defaultValue = "colocated,default",
+            description = "colocated forces the store's primary and the controller into the lost site"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private List<Subject> placements = List.of();
+
+    @Option(names = "--baseline", description = "Compare the colocated placement with version 0.1.0.")
+    private boolean baseline;
+
+    @Option(
             names = "--patroni",
-            description = "Compare with a crash of the primary under Patroni with its shortest timeouts.")
+            description = "Compare the default placement with Patroni, etcd and HAProxy in each site, with Patroni's"
+                    + " shortest timeouts.")
     private boolean patroni;
+
+    @Mixin
+    private BaselineOptions baselineOptions = new BaselineOptions(ReleasedPrograms.COMMIT);
+
+    @Mixin
+    private RunOptions runOptions = new RunOptions(5);
+
+    private final List<Run> runs = new ArrayList<>();
+
+    /** Those of the current build. */
+    private final List<SiteLoss.Result> results = new ArrayList<>();
 
     private SiteLossBenchmark() {}
 
@@ -53,27 +106,80 @@ final class SiteLossBenchmark extends Benchmark {
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
-        Optional<Duration> baseline =
-                patroni ? Optional.of(PatroniBaseline.measureCrash(data.resolve("patroni"))) : Optional.empty();
-        baseline.ifPresent(outage -> System.out.println("Patroni, crash: outage " + outage.toMillis() + " ms"));
-        MarkdownTable table = new MarkdownTable(
-                "Fault", "Site", "Roles", "SQL outage (ms)", "Store outage (ms)", "API outage (ms)", "HTTP errors");
-        List<SiteLoss.Result> results;
-        try (ThreeSites installation = ThreeSites.start(data.resolve("holdfast"), ThreeSites.Storage.HOST_DISK)) {
-            results = loseEachSite(installation, table);
+        List<Subject> subjects = new ArrayList<>(placements);
+        if (baseline) {
+            subjects.add(Subject.BASELINE);
         }
-        long longest = results.stream()
-                .mapToLong(result -> result.writeOutage().toMillis())
-                .max()
-                .orElseThrow();
-        ResultLine line = new ResultLine().add("max_outage_ms", longest);
-        baseline.ifPresent(outage -> line.add("patroni_crash_ms", outage.toMillis())
-                .add("outage_ratio", (double) longest / outage.toMillis()));
-        line.add("lost_rows", count(results, result -> result.traffic().lostRows()))
-                .add("lost_revisions", count(results, result -> result.traffic().lostRevisions()))
-                .add("split_brain", count(results, result -> result.traffic().splitBrain()))
-                .add("minority_changes", count(results, SiteLoss.Result::minorityChanges))
-                .add("stuck", count(results, result -> result.stuck().stream().toList()));
+        if (patroni) {
+            subjects.add(Subject.PATRONI);
+        }
+        for (int number = 1; number <= runOptions.runs(); number++) {
+            for (SiteLoss fault : faults) {
+                for (Subject subject : subjects) {
+                    Path directory = data.resolve(subject + "-" + fault + "-" + number);
+                    runs.add(new Run(subject, fault, run(subject, fault, directory)));
+                    System.out.println(directory.getFileName() + ": "
+                            + runs.getLast().outage().toMillis() + " ms");
+                }
+            }
+        }
+        return summarize(subjects);
+    }
+
+    private Duration run(Subject subject, SiteLoss fault, Path directory) throws Exception {
+        if (subject == Subject.PATRONI) {
+            return PatroniBaseline.measureSiteLoss(directory, fault);
+        }
+        SiteOptions options = subject == Subject.DEFAULT ? SiteOptions.DEFAULT : SiteOptions.DEFAULT.colocated();
+        if (subject == Subject.BASELINE) {
+            Path home = baselineOptions.build().home();
+            options = options.with(data -> ReleasedPrograms.prepare(home, data));
+        }
+        try (ThreeSites installation = ThreeSites.start(directory, options)) {
+            if (subject == Subject.DEFAULT) {
+                installation.awaitSeparation();
+            }
+            TimeUnit.NANOSECONDS.sleep(SETTLE_TIME.toNanos());
+            String epochs = "epochs before the fault: store %d, database %d"
+                    .formatted(installation.epoch(SiteProcess.STORE), installation.epoch(SiteProcess.DATABASE));
+            SiteLoss.Result result = fault.run(installation, installation.primarySite(SiteProcess.DATABASE));
+            System.out.println(result + "; " + epochs);
+            Files.write(directory.resolve("timeline.txt"), result.timeline());
+            if (subject != Subject.BASELINE) {
+                results.add(result);
+            }
+            return result.writeOutage();
+        }
+    }
+
+    private BenchmarkResult summarize(List<Subject> subjects) throws Exception {
+        MarkdownTable table = new MarkdownTable("Installation", "Fault", "Median outage (ms)", "Outages (ms)");
+        ResultLine line = new ResultLine();
+        for (Subject subject : subjects) {
+            for (SiteLoss fault : faults) {
+                long median = Median.of(outages(subject, fault));
+                table.row(
+                        subject, fault, median, outages(subject, fault).boxed().toList());
+                line.add(subject + "_" + fault + "_ms", median);
+            }
+        }
+        if (subjects.containsAll(List.of(Subject.COLOCATED, Subject.BASELINE))) {
+            line.add("worst_outage_ratio", slowerMedian(Subject.COLOCATED) / slowerMedian(Subject.BASELINE));
+        }
+        if (subjects.containsAll(List.of(Subject.DEFAULT, Subject.PATRONI))) {
+            line.add(
+                    "outage_ratio_to_patroni",
+                    faults.stream()
+                            .mapToDouble(fault -> (double) Median.of(outages(Subject.DEFAULT, fault))
+                                    / Median.of(outages(Subject.PATRONI, fault)))
+                            .max()
+                            .orElseThrow());
+        }
+        line.add("lost_rows", count(result -> result.traffic().lostRows()))
+                .add("lost_revisions", count(result -> result.traffic().lostRevisions()))
+                .add("split_brain", count(result -> result.traffic().splitBrain()))
+                .add("minority_changes", count(SiteLoss.Result::minorityChanges))
+                .add("stuck", count(result -> result.stuck().stream().toList()));
         return new BenchmarkResult(
                 table,
                 patroni ? List.of(PatroniBaseline.version()) : List.of(),
@@ -81,32 +187,20 @@ final class SiteLossBenchmark extends Benchmark {
                 results.stream().allMatch(SiteLoss.Result::hasPassed));
     }
 
-    private List<SiteLoss.Result> loseEachSite(ThreeSites installation, MarkdownTable table) throws Exception {
-        List<SiteLoss.Result> results = new ArrayList<>();
-        for (SiteLoss fault : faults) {
-            List<Site> sites = new ArrayList<>(installation.sites());
-            Collections.rotate(sites, -sites.indexOf(installation.colocatePrimariesWithController()));
-            for (Site site : sites) {
-                SiteLoss.Result result = fault.run(installation, site);
-                System.out.println(fault + " " + site + ": " + result);
-                results.add(result);
-                table.row(
-                        fault,
-                        site,
-                        String.join(", ", result.roles()),
-                        result.writeOutage().toMillis(),
-                        result.storeOutage().toMillis(),
-                        result.apiOutage().toMillis(),
-                        result.traffic().http().errors().size());
-                if (result.stuck().isPresent()) {
-                    return results;
-                }
-            }
-        }
-        return results;
+    private LongStream outages(Subject subject, SiteLoss fault) {
+        return runs.stream()
+                .filter(run -> run.subject() == subject && run.fault() == fault)
+                .mapToLong(run -> run.outage().toMillis());
     }
 
-    private static long count(List<SiteLoss.Result> results, Function<SiteLoss.Result, List<?>> violations) {
+    private double slowerMedian(Subject subject) {
+        return faults.stream()
+                .mapToDouble(fault -> Median.of(outages(subject, fault)))
+                .max()
+                .orElseThrow();
+    }
+
+    private long count(Function<SiteLoss.Result, List<?>> violations) {
         return results.stream().map(violations).mapToLong(List::size).sum();
     }
 }

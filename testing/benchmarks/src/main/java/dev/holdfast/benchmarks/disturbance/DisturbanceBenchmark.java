@@ -9,6 +9,7 @@ import dev.holdfast.endtoend.DistributedDatabase;
 import dev.holdfast.endtoend.DistributedSuite;
 import dev.holdfast.endtoend.NetworkNamespace;
 import dev.holdfast.endtoend.WriteTraffic;
+import dev.holdfast.endtoend.site.ThreeSites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,6 +77,19 @@ final class DisturbanceBenchmark extends Benchmark {
             description = "Random seed for choosing which process to pause (default: ${DEFAULT-VALUE}).")
     private long seed;
 
+    @Option(
+            names = "--between-sites",
+            paramLabel = "MILLISECONDS",
+            description = "Instead, run three sites with this round-trip time, and then partition that of the primary.")
+    private Optional<Integer> betweenSites = Optional.empty();
+
+    @Option(
+            names = "--loss",
+            paramLabel = "PERCENT",
+            defaultValue = "1",
+            description = "With --between-sites, the share of packets that are lost (default: ${DEFAULT-VALUE}).")
+    private double loss;
+
     private DisturbanceBenchmark() {}
 
     public static void main(String[] arguments) {
@@ -84,11 +98,17 @@ final class DisturbanceBenchmark extends Benchmark {
 
     @Override
     protected Optional<String> missingPrerequisite() {
-        return NetworkNamespace.unavailableReason().or(DelayedLink::unavailableReason);
+        return NetworkNamespace.unavailableReason()
+                .or(DelayedLink::unavailableReason)
+                .or(() -> betweenSites.flatMap(_ -> ThreeSites.unavailableReason()));
     }
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
+        if (betweenSites.isPresent()) {
+            Duration roundTrip = Duration.ofMillis(betweenSites.get());
+            return new DistantSites(new DelayedLink.Latency(roundTrip, roundTrip, loss), minutes).measure(data);
+        }
         DelayedLink.Latency networkLatency = new DelayedLink.Latency(Duration.ofMillis(1), Duration.ofMillis(latency));
         try (DistributedSuite suite = DistributedSuite.start(data);
                 DistributedDatabase database = DistributedDatabase.start(suite, networkLatency);

@@ -74,6 +74,15 @@ record FailoverSummary(List<FailoverRun> runs, int failed, Durability durability
                             .mapToLong(run -> run.recoveryTime().toMillis())));
         });
         List<FailoverRun> holdfastRuns = holdfastRuns();
+        long[] likeFirst = holdfastRuns.stream()
+                .filter(run -> run.fault() == holdfastRuns.getFirst().fault())
+                .mapToLong(FailoverSummary::outage)
+                .toArray();
+        if (likeFirst.length > 1) {
+            resultLine.add(
+                    "first_failover_ratio",
+                    (double) likeFirst[0] / Median.of(Arrays.stream(likeFirst).skip(1)));
+        }
         return resultLine
                 .add("runs", holdfastRuns.size())
                 .add("failed", failed)

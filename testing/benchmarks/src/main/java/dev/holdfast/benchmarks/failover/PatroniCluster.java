@@ -9,6 +9,7 @@ import dev.holdfast.endtoend.SystemCommand;
 import dev.holdfast.endtoend.WriteTraffic;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -67,6 +69,7 @@ final class PatroniCluster implements ClusterUnderTest {
             HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
     private final Path directory;
     private final Timings timings;
+    private final boolean hasSites;
     private final int listener = FreePort.find();
     private final int etcdPort = FreePort.find();
     private final Map<String, NetworkNamespace> networks = new LinkedHashMap<>();
@@ -82,7 +85,8 @@ final class PatroniCluster implements ClusterUnderTest {
         static final Timings TUNED = new Timings(20, 1, 3, "inter 500ms fall 2 rise 1");
     }
 
-    private PatroniCluster(Path directory, Timings timings) throws IOException {
+    private PatroniCluster(Path directory, Timings timings, boolean hasSites) throws IOException {
+        this.hasSites = hasSites;
         this.timings = timings;
         this.directory = directory;
     }
@@ -98,7 +102,12 @@ final class PatroniCluster implements ClusterUnderTest {
     }
 
     static PatroniCluster start(Path directory, Timings timings) throws Exception {
-        PatroniCluster patroni = new PatroniCluster(Files.createDirectories(directory), timings);
+        return start(directory, timings, false);
+    }
+
+    /** @param hasSites whether each node has its own etcd member and HAProxy, instead of sharing those on the host */
+    static PatroniCluster start(Path directory, Timings timings, boolean hasSites) throws Exception {
+        PatroniCluster patroni = new PatroniCluster(Files.createDirectories(directory), timings, hasSites);
         try {
             patroni.start();
             return patroni;
@@ -114,19 +123,27 @@ final class PatroniCluster implements ClusterUnderTest {
         for (String node : NODES) {
             networks.put(node, NetworkNamespace.create(FIRST_NETWORK + networks.size()));
         }
-        String etcdUrl = "http://127.0.0.1:" + etcdPort;
-        String peerUrl = "http://127.0.0.1:" + FreePort.find();
-        supportProcesses.add(run(
-                "etcd",
-                List.of(
-                        ETCD.toString(),
-                        "--name=benchmark",
-                        "--data-dir=" + directory.resolve("etcd"),
-                        "--listen-client-urls=http://0.0.0.0:" + etcdPort,
-                        "--advertise-client-urls=" + etcdUrl,
-                        "--listen-peer-urls=" + peerUrl,
-                        "--initial-advertise-peer-urls=" + peerUrl,
-                        "--initial-cluster=benchmark=" + peerUrl)));
+        List<Optional<NetworkNamespace>> places =
+                hasSites ? networks.values().stream().map(Optional::of).toList() : List.of(Optional.empty());
+        int peerPort = FreePort.find();
+        String members = places.stream()
+                .map(place -> "%1$s=http://%1$s:%2$d".formatted(addressOf(place), peerPort))
+                .collect(Collectors.joining(","));
+        for (Optional<NetworkNamespace> place : places) {
+            String address = addressOf(place);
+            String peerUrl = "http://" + address + ":" + peerPort;
+            runIn(
+                    place,
+                    "etcd",
+                    ETCD.toString(),
+                    "--name=" + address,
+                    "--data-dir=" + directory.resolve("etcd-" + address),
+                    "--listen-client-urls=http://0.0.0.0:" + etcdPort,
+                    "--advertise-client-urls=http://" + address + ":" + etcdPort,
+                    "--listen-peer-urls=" + peerUrl,
+                    "--initial-advertise-peer-urls=" + peerUrl,
+                    "--initial-cluster=" + members);
+        }
         for (String node : NODES) {
             Path data = Files.createDirectories(directory.resolve(node));
             if (new ProcessBuilder("chown", "postgres", data.toString()).start().waitFor() != 0) {
@@ -135,9 +152,30 @@ final class PatroniCluster implements ClusterUnderTest {
             Files.writeString(directory.resolve(node + ".yml"), JSON.writeValueAsString(configuration(node)));
             restartNode(node);
         }
-        Path proxy = Files.writeString(directory.resolve("haproxy.cfg"), proxyConfiguration());
-        supportProcesses.add(run("haproxy", List.of(HAPROXY.toString(), "-db", "-f", proxy.toString())));
+        for (Optional<NetworkNamespace> place : places) {
+            String address = addressOf(place);
+            Path proxy =
+                    Files.writeString(directory.resolve("haproxy-" + address + ".cfg"), proxyConfiguration(address));
+            runIn(place, "haproxy", HAPROXY.toString(), "-db", "-f", proxy.toString());
+        }
         awaitRecovered(START_TIMEOUT);
+    }
+
+    private static String addressOf(Optional<NetworkNamespace> place) {
+        return place.map(NetworkNamespace::innerAddress).orElse("127.0.0.1");
+    }
+
+    private void runIn(Optional<NetworkNamespace> place, String name, String... arguments) throws IOException {
+        List<String> command =
+                new ArrayList<>(place.map(NetworkNamespace::commandPrefix).orElse(List.of()));
+        command.addAll(List.of(arguments));
+        supportProcesses.add(run(name + "-" + addressOf(place), command));
+    }
+
+    /** Returns the target of clients that use the HAProxy in the site of this node. */
+    WriteTraffic.Target targetIn(String node) {
+        return new WriteTraffic.Target(
+                InetSocketAddress.createUnresolved(network(node).innerAddress(), listener), Map.of(), PASSWORD);
     }
 
     private Map<String, Object> configuration(String node) throws IOException {
@@ -155,7 +193,13 @@ final class PatroniCluster implements ClusterUnderTest {
                 "restapi",
                 Map.of("listen", address + ":" + API_PORT, "connect_address", address + ":" + API_PORT),
                 "etcd3",
-                Map.of("host", network.outerAddress() + ":" + etcdPort, "use_proxies", true),
+                hasSites
+                        ? Map.of(
+                                "hosts",
+                                networks.values().stream()
+                                        .map(site -> site.innerAddress() + ":" + etcdPort)
+                                        .toList())
+                        : Map.of("host", network.outerAddress() + ":" + etcdPort, "use_proxies", true),
                 "bootstrap",
                 Map.of(
                         "dcs",
@@ -197,7 +241,7 @@ final class PatroniCluster implements ClusterUnderTest {
     }
 
     /** Returns the HAProxy configuration from the Patroni documentation. */
-    private String proxyConfiguration() {
+    private String proxyConfiguration(String address) {
         StringBuilder text = new StringBuilder("""
                 defaults
                   mode tcp
@@ -207,11 +251,11 @@ final class PatroniCluster implements ClusterUnderTest {
                   timeout server 30m
                   timeout check 5s
                 listen primary
-                  bind 127.0.0.1:%d
+                  bind %s:%d
                   option httpchk OPTIONS /primary
                   http-check expect status 200
                   default-server %s on-marked-down shutdown-sessions
-                """.formatted(listener, timings.check()));
+                """.formatted(address, listener, timings.check()));
         networks.forEach((node, network) -> text.append("  server %s %s:%d maxconn 100 check port %d%n"
                 .formatted(node, network.innerAddress(), SERVER_PORT, API_PORT)));
         return text.toString();

@@ -23,8 +23,9 @@ class FailoverSummaryTest {
                 run(Fault.FREEZE, 7, List.of()));
 
         assertThat(summary.resultLine())
-                .hasToString("crash_outage_ms=1000 crash_recovery_ms=2000 freeze_outage_ms=7 freeze_recovery_ms=2000"
-                        + " runs=3 failed=0 acknowledged=30 lost=0 reported_lost=0 split_brain=0 warned=3");
+                .hasToString(
+                        "crash_outage_ms=1000 crash_recovery_ms=2000 freeze_outage_ms=7 freeze_recovery_ms=2000"
+                                + " first_failover_ratio=0.82 runs=3 failed=0 acknowledged=30 lost=0 reported_lost=0 split_brain=0 warned=3");
         assertThat(summary.hasPassed()).isTrue();
         assertThat(summary.table().lines()).hasSize(2 + 2);
     }

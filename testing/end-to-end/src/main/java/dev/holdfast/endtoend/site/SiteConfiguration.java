@@ -3,13 +3,13 @@ package dev.holdfast.endtoend.site;
 import dev.holdfast.endtoend.DerivedTokens;
 import dev.holdfast.endtoend.Http;
 import dev.holdfast.endtoend.RunningQuickstart;
+import dev.holdfast.endtoend.SystemCommand;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.postgres.BundledPostgres;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ReadinessProbe;
-import dev.holdfast.quickstart.service.CompactRuntime;
 import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
 import java.net.URI;
@@ -41,19 +41,32 @@ final class SiteConfiguration {
     private final List<Site> sites;
     private final QuickstartDirectory data;
     private final Secrets secrets;
-    private final CompactRuntime runtime;
+    private final SiteOptions options;
+    private final SitePrograms programs;
     private final Path binDir;
 
-    SiteConfiguration(List<Site> sites, QuickstartDirectory data, Secrets secrets) throws IOException {
+    SiteConfiguration(List<Site> sites, QuickstartDirectory data, Secrets secrets, SiteOptions options)
+            throws IOException {
         this.sites = List.copyOf(sites);
         this.data = data;
         this.secrets = secrets;
-        this.runtime = CompactRuntime.prepare(RunningQuickstart.home(), data, false);
+        this.options = options;
+        this.programs = options.programs().prepare(data);
         this.binDir = BundledPostgres.unpack(data.file("postgres-programs")).binDir();
     }
 
     /** A command, its environment, and the URLs that return 200 once it is ready. */
-    private record Launch(List<String> command, Map<String, String> environment, List<String> readiness) {}
+    private record Launch(List<String> command, Map<String, String> environment, List<String> readiness) {
+
+        /** Unlike the quickstart, the packages and images verify their classes, which slows a first failover. */
+        static Launch of(SitePrograms.Program program, Map<String, String> variables, String url) {
+            Map<String, String> environment = new HashMap<>(program.environment());
+            environment.putAll(variables);
+            List<String> command = new ArrayList<>(program.command());
+            command.remove("-XX:-BytecodeVerificationRemote");
+            return new Launch(command, environment, List.of(url + READINESS));
+        }
+    }
 
     ProcessDefinition define(Site site, SiteProcess process) throws IOException {
         String name = process.nameIn(site.number());
@@ -129,10 +142,10 @@ final class SiteConfiguration {
         settings.put("holdfast.agent.postgres.parameters.min_wal_size", "32MB");
         settings.put("holdfast.agent.postgres.parameters.max_wal_size", "128MB");
         settings.put("holdfast.agent.postgres.password", secrets.get(Secrets.DATABASE));
-        return new Launch(
-                runtime.agentCommand(),
-                Map.of("SPRING_APPLICATION_JSON", JSON.writeValueAsString(settings)),
-                List.of(site.url(agentPort(process)) + READINESS));
+        settings.put("holdfast.agent.postgres.parameters.log_timezone", "UTC");
+        SystemCommand.find("pgbackrest")
+                .ifPresent(program -> settings.put("holdfast.agent.backup.pgbackrest", program.toString()));
+        return Launch.of(programs.agent(settings), Map.of(), site.url(agentPort(process)));
     }
 
     private Launch gateway(Site site, Path directory) throws IOException {
@@ -145,17 +158,20 @@ final class SiteConfiguration {
         gateway.put(
                 "holdfast.gateway.snapshot-file",
                 directory.resolve("snapshot.json").toString());
-        return new Launch(
-                runtime.gatewayCommand(),
-                Map.of("SPRING_APPLICATION_JSON", JSON.writeValueAsString(gateway)),
-                List.of(site.url(CONTROL_PORT) + READINESS));
+        return Launch.of(programs.gateway(gateway), Map.of(), site.url(CONTROL_PORT));
     }
 
     private Launch controlPlane(Site site, String name) throws IOException {
         Map<String, Object> failover = commonSettings(site);
         failover.put("server.port", FAILOVER_PORT);
         failover.put("holdfast.access.service-token", secrets.get("service"));
-        failover.put("holdfast.store-cluster.nodes", nodes(SiteProcess.STORE));
+        List<Map<String, String>> storeNodes = nodes(SiteProcess.STORE);
+        if (options.isColocated()) {
+            storeNodes.forEach(node -> node.remove("zone"));
+        } else {
+            failover.put("holdfast.failover.location", REGION + "/" + site.zone());
+        }
+        failover.put("holdfast.store-cluster.nodes", storeNodes);
         failover.put("holdfast.store-cluster.etcd.endpoints", urls(SiteProcess.ETCD.port()));
 
         Map<String, Object> health = commonSettings(site);
@@ -168,8 +184,8 @@ final class SiteConfiguration {
         region.put("server.port", REGION_PORT);
         region.put("holdfast.access.service-token", secrets.get("service"));
 
-        return new Launch(
-                runtime.controlPlaneCommand(
+        return Launch.of(
+                programs.controlPlane(
                         name, Map.of(Services.FAILOVER, failover, Services.HEALTH, health, Services.REGION, region)),
                 Map.of(
                         "HOLDFAST_STORE_URL",
@@ -178,7 +194,7 @@ final class SiteConfiguration {
                         SUPERUSER,
                         "HOLDFAST_STORE_PASSWORD",
                         secrets.get(Secrets.DATABASE)),
-                List.of(site.url(FAILOVER_PORT) + READINESS));
+                site.url(FAILOVER_PORT));
     }
 
     private Map<String, Object> commonSettings(Site site) throws IOException {
@@ -209,13 +225,14 @@ final class SiteConfiguration {
     }
 
     String databaseDeclaration() {
-        return JSON.writeValueAsString(Map.of(
-                "type",
-                "POSTGRESQL",
-                "listeners",
-                Map.of("readWrite", LISTENER_PORT),
-                "nodes",
-                nodes(SiteProcess.DATABASE)));
+        Map<String, Object> declaration = new HashMap<>(Map.of(
+                "type", "POSTGRESQL",
+                "listeners", Map.of("readWrite", LISTENER_PORT),
+                "nodes", nodes(SiteProcess.DATABASE)));
+        options.backupRepository()
+                .ifPresent(directory ->
+                        declaration.put("backup", Map.of("repository", Map.of("directory", directory.toString()))));
+        return JSON.writeValueAsString(declaration);
     }
 
     String httpDeclaration() {

@@ -28,6 +28,7 @@ public enum SiteLoss {
      *
      * @param roles the primaries and the controller that were in the site
      * @param minorityChanges the writes that the lost site acknowledged, and the standbys that it promoted
+     * @param timeline what the processes logged from the fault until shortly after writes resumed
      * @param stuck why writes did not resume without the site, or why the site did not rejoin
      */
     public record Result(
@@ -36,6 +37,7 @@ public enum SiteLoss {
             Duration storeOutage,
             Duration apiOutage,
             List<String> minorityChanges,
+            List<String> timeline,
             Optional<String> stuck,
             SiteTraffic.Result traffic) {
 
@@ -80,7 +82,8 @@ public enum SiteLoss {
                 roles.add("controller");
             }
 
-            System.out.println(Instant.now() + " " + this + " " + site);
+            Instant faultAt = Instant.now();
+            System.out.println(faultAt + " " + this + " " + site);
             long startedAt = System.nanoTime();
             switch (this) {
                 case KILL -> site.network().killProcesses();
@@ -103,12 +106,14 @@ public enum SiteLoss {
                 history.acknowledgedBy(site.network().innerAddress(), lostAt, repairedAt)
                         .forEach(write -> minorityChanges.add("acknowledged " + write.id()));
             }
+            Duration outage = result.database().throughGateways().longestOutage(startedAt, repairedAt);
             return new Result(
                     roles,
-                    result.database().throughGateways().longestOutage(startedAt, repairedAt),
+                    outage,
                     result.store().longestOutage(startedAt, repairedAt),
                     result.api().longestOutage(startedAt, repairedAt),
                     minorityChanges,
+                    installation.timeline(faultAt, outage.plusSeconds(2)),
                     resumed ? notRecovered : Optional.of("writes did not resume without " + site),
                     result);
         }

@@ -24,6 +24,10 @@ public enum SiteProcess {
         return prefix + "-" + site;
     }
 
+    boolean hasData() {
+        return this != HTTP_NODE && this != CONTROL_PLANE;
+    }
+
     /** Returns the port for clients. */
     int port() {
         return port;

@@ -9,6 +9,7 @@ import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.endtoend.SystemCommand;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
+import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
 import dev.holdfast.quickstart.process.ProgressClock;
@@ -21,6 +22,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 import tools.jackson.databind.JsonNode;
@@ -57,18 +60,13 @@ public final class ThreeSites implements AutoCloseable {
 
     private final List<Site> sites = new ArrayList<>();
     private final Map<String, SmallDisk> disks = new HashMap<>();
+    private final Map<String, LoopDisk> loopDisks = new HashMap<>();
+    private final Map<String, ProcessDefinition> definitions = new HashMap<>();
     private final List<DatabaseNode> paused = new ArrayList<>();
     private final QuickstartDirectory data;
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
     private final String password;
-
-    /** Where the processes keep their data. */
-    public enum Storage {
-        HOST_DISK,
-        /** A {@link SmallDisk} for each process, which {@link ThreeSites#fillDisk} requires. */
-        SMALL_DISKS
-    }
 
     private ThreeSites(Path directory) throws IOException {
         data = QuickstartDirectory.open(directory);
@@ -87,10 +85,10 @@ public final class ThreeSites implements AutoCloseable {
     }
 
     /** Starts the installation in a new directory, and waits until everything is healthy. */
-    public static ThreeSites start(Path directory, Storage storage) throws Exception {
+    public static ThreeSites start(Path directory, SiteOptions options) throws Exception {
         ThreeSites installation = new ThreeSites(directory);
         try {
-            installation.start(storage);
+            installation.start(options);
         } catch (Exception e) {
             installation.close();
             throw e;
@@ -98,18 +96,30 @@ public final class ThreeSites implements AutoCloseable {
         return installation;
     }
 
-    private void start(Storage storage) throws Exception {
+    private void start(SiteOptions options) throws Exception {
         for (int number = 1; number <= COUNT; number++) {
-            sites.add(new Site(number, NetworkNamespace.create(NETWORK_OFFSET + number)));
+            sites.add(new Site(
+                    number,
+                    options.link().isPresent()
+                            ? NetworkNamespace.createWithDelayedLink(NETWORK_OFFSET + number, data.root())
+                            : NetworkNamespace.create(NETWORK_OFFSET + number)));
+            if (options.link().isPresent()) {
+                // A packet between two sites crosses the links of both.
+                site(number).network().setLatency(options.link().get().halved());
+            }
         }
-        SiteConfiguration configuration = new SiteConfiguration(sites, data, secrets);
+        SiteConfiguration configuration = new SiteConfiguration(sites, data, secrets, options);
         for (SiteProcess process : SiteProcess.values()) {
             for (Site site : sites) {
                 String name = process.nameIn(site.number());
-                if (storage == Storage.SMALL_DISKS) {
+                if (options.storage() == SiteOptions.Storage.SMALL_DISKS) {
                     disks.put(name, SmallDisk.mount(data.subdirectory(name)));
+                } else if (options.storage() == SiteOptions.Storage.LOOP_DISKS && process.hasData()) {
+                    loopDisks.put(name, LoopDisk.mount(data.subdirectory(name)));
                 }
-                supervisor.start(configuration.define(site, process));
+                ProcessDefinition definition = configuration.define(site, process);
+                definitions.put(name, definition);
+                supervisor.start(definition);
             }
         }
         for (String name : supervisor.names()) {
@@ -123,6 +133,9 @@ public final class ThreeSites implements AutoCloseable {
             control.put(DATABASE_PATH, configuration.databaseDeclaration());
         });
         awaitHealthy();
+        if (options.isColocated()) {
+            colocatePrimariesWithController();
+        }
     }
 
     public List<Site> sites() {
@@ -182,11 +195,52 @@ public final class ThreeSites implements AutoCloseable {
         }
     }
 
+    /** Waits until neither the store's primary nor the controller is in the site of the database's primary. */
+    public void awaitSeparation() {
+        retry("the database's primary is alone in its site", () -> {
+            requireHealthy();
+            Site site = primarySite(SiteProcess.DATABASE);
+            require(!primarySite(SiteProcess.STORE).equals(site), "the store's primary is in " + site);
+            require(!controllerSite().equals(site), "the controller is in " + site);
+        });
+    }
+
+    /** Returns the epoch of the store or the database, which starts at 1 and grows with each change of the primary. */
+    public long epoch(SiteProcess cluster) throws IOException, InterruptedException {
+        return status(cluster).required("epoch").asLong();
+    }
+
+    /** Runs a statement as the superuser on each server of the store and the database. */
+    public void executeOnAllServers(String sql) throws SQLException {
+        for (Site site : sites) {
+            for (SiteProcess cluster : CLUSTERS) {
+                try (Connection connection = DriverManager.getConnection(
+                                SiteConfiguration.jdbcUrl(List.of(site), cluster.port()),
+                                SiteConfiguration.SUPERUSER,
+                                password);
+                        Statement statement = connection.createStatement()) {
+                    statement.execute(sql);
+                }
+            }
+        }
+    }
+
+    /** Returns what all processes have logged in the period, in order, with the milliseconds since its start. */
+    public List<String> timeline(Instant from, Duration period) throws IOException {
+        Map<String, Path> logs = new HashMap<>();
+        for (String name : supervisor.names()) {
+            logs.put(name, data.logFile(name));
+            logs.put(name + " postgres", data.file(name).resolve("agent/postgres.log"));
+        }
+        logs.values().removeIf(Files::notExists);
+        return Timeline.of(logs, from, period);
+    }
+
     /**
-     * Moves the database's primary and its controller to the site of the store's primary, and returns that site. The
+     * Moves the database's primary and its controller to the site of the store's primary. The
      * store does not move, because the controller's lease would expire during its switchover.
      */
-    public Site colocatePrimariesWithController() throws IOException, InterruptedException {
+    private void colocatePrimariesWithController() {
         retry("both primaries are in the controller's site", () -> {
             requireHealthy();
             Site target = primarySite(SiteProcess.STORE);
@@ -200,7 +254,6 @@ public final class ThreeSites implements AutoCloseable {
                 throw new AssertionError("the controller is not in " + target + " yet");
             }
         });
-        return primarySite(SiteProcess.DATABASE);
     }
 
     private void expireControllerLease() throws SQLException {
@@ -241,6 +294,48 @@ public final class ThreeSites implements AutoCloseable {
                 other.network().dropPacketsTo(site.network());
             }
         }
+    }
+
+    /**
+     * Stops the sites at once, without a packet or a disk write, and discards what they had not flushed. They stay
+     * silent until {@link #powerOn} or {@link #repair}.
+     */
+    public void cutPower(List<Site> lost) throws IOException {
+        NetworkNamespace.freezeProcesses(lost.stream().map(Site::network).toList());
+        List<LoopDisk> affected = lost.stream()
+                .flatMap(site -> Stream.of(SiteProcess.values())
+                        .filter(SiteProcess::hasData)
+                        .map(process -> process.nameIn(site.number())))
+                .map(name -> Objects.requireNonNull(loopDisks.get(name), "storage must be LOOP_DISKS"))
+                .toList();
+        for (LoopDisk disk : affected) {
+            disk.cutPower();
+        }
+        for (Site site : lost) {
+            partition(site);
+            site.network().killProcesses();
+        }
+        for (LoopDisk disk : affected) {
+            // A killed process leaves its namespace before the kernel has closed its files.
+            retry("the disk is mounted again", disk::restorePower);
+        }
+    }
+
+    /** Reconnects all sites and starts their processes in the background, as a service manager would. */
+    public void powerOn() throws IOException, ProcessFailedException {
+        for (Site site : sites) {
+            site.network().restoreRoutes();
+        }
+        for (String name : supervisor.names()) {
+            if (supervisor.pid(name).isEmpty()) {
+                supervisor.start(Objects.requireNonNull(definitions.get(name)));
+            }
+        }
+    }
+
+    /** Waits until the process is ready. */
+    public void awaitReady(Site site, SiteProcess process) throws InterruptedException, ProcessFailedException {
+        supervisor.awaitReady(process.nameIn(site.number()), RECOVERY_TIMEOUT);
     }
 
     /**
@@ -286,8 +381,9 @@ public final class ThreeSites implements AutoCloseable {
     }
 
     private void awaitHealthy() {
-        retry("the failovers are acknowledged", () -> control(site(1)).post(DATABASE_PATH + "/failover/acknowledge"));
         retry("the installation is healthy", this::requireHealthy);
+        // Only afterward, because this would also end a block that needs an operator.
+        retry("the failovers are acknowledged", () -> control(site(1)).post(DATABASE_PATH + "/failover/acknowledge"));
     }
 
     private void requireHealthy() throws IOException, InterruptedException, SQLException {
@@ -343,7 +439,7 @@ public final class ThreeSites implements AutoCloseable {
                     .filter(supervisor.names()::contains)
                     .toList());
             supervisor.stopAll(List.of());
-            for (String name : disks.keySet()) {
+            for (String name : supervisor.names()) {
                 Path log = data.file(name).resolve("agent/postgres.log");
                 if (Files.exists(log)) {
                     Files.copy(log, data.logFile(name + "-postgres"));
@@ -357,6 +453,7 @@ public final class ThreeSites implements AutoCloseable {
                 site.network().close();
             }
             disks.values().forEach(SmallDisk::close);
+            loopDisks.values().forEach(LoopDisk::close);
         }
     }
 }
