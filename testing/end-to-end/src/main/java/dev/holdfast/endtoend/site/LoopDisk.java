@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
@@ -51,6 +52,10 @@ public final class LoopDisk implements AutoCloseable {
     /** Mounts what has reached the device, which replays the journal. No process may have a file open. */
     void restorePower() throws IOException {
         SystemCommand.run("umount", directory.toString());
+        // The mount namespaces of other processes keep the stopped file system of this file in use.
+        Path copy = image.resolveSibling(image.getFileName() + ".copy");
+        SystemCommand.run("cp", "--sparse=always", image.toString(), copy.toString());
+        Files.move(copy, image, StandardCopyOption.ATOMIC_MOVE);
         mount();
     }
 
