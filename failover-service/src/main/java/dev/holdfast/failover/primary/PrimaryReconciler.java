@@ -3,10 +3,7 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.failover.agent.AgentCommandDispatcher;
 import dev.holdfast.failover.agent.AgentStatusPoller;
 import dev.holdfast.failover.agent.PostgresDriver;
-import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
-import dev.holdfast.failover.hook.HookDispatcher;
-import dev.holdfast.failover.pooler.PoolerPauser;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.webhook.WebhookDriver;
@@ -238,12 +235,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
                 id,
                 runtime.store(),
                 Optional.ofNullable(prepared.remove(id)).orElseGet(() -> createDriver(cluster, wake)),
-                new PrimarySupervisor.BackgroundTasks(
-                        new HookDispatcher(id, clients.web(), clients.executor(), runtime.nanoClock(), wake),
-                        new ConsistencyChecker(
-                                id, clients.agents(), clients.executor(), ConsistencyChecker.RETRY_INTERVAL, wake),
-                        deferrable,
-                        new PoolerPauser(runtime, replica::state, clients.web().secrets())),
+                PrimarySupervisor.BackgroundTasks.create(id, runtime, clients, deferrable, replica::state, wake),
                 metrics);
     }
 

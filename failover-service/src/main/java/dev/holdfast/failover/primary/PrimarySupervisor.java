@@ -26,6 +26,7 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.operation.Holds;
 import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +81,24 @@ final class PrimarySupervisor implements AutoCloseable {
 
     /** Work that runs in the background. It delays reconciliation only where hooks are declared to do so. */
     record BackgroundTasks(
-            HookDispatcher dispatcher, ConsistencyChecker checker, DeferrableWork deferrable, PoolerPauser poolers) {}
+            HookDispatcher dispatcher, ConsistencyChecker checker, DeferrableWork deferrable, PoolerPauser poolers) {
+
+        /** @param wake called when a task has finished */
+        static BackgroundTasks create(
+                ClusterId id,
+                ReconcilerRuntime runtime,
+                FailoverClients clients,
+                DeferrableWork deferrable,
+                Supplier<ClusterState> cache,
+                Runnable wake) {
+            return new BackgroundTasks(
+                    new HookDispatcher(id, clients.web(), clients.executor(), runtime.nanoClock(), wake),
+                    new ConsistencyChecker(
+                            id, clients.agents(), clients.executor(), ConsistencyChecker.RETRY_INTERVAL, wake),
+                    deferrable,
+                    new PoolerPauser(runtime, cache, clients.web().secrets()));
+        }
+    }
 
     PrimarySupervisor(
             ClusterId cluster,

@@ -72,9 +72,14 @@ public final class AgentRecordFile implements AgentRecordStore {
 
     @Override
     public void save(AgentRecord record) throws IOException {
-        String json = REWRITER.rewrite(stored, record, AgentRecord.class);
+        String json = encode(stored, record);
         DurableFile.write(file, json);
         stored = json;
+    }
+
+    /** Returns the new content of the file. It keeps the fields that only a later version knows. */
+    static String encode(String stored, AgentRecord record) {
+        return REWRITER.rewrite(stored, record, AgentRecord.class);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -126,7 +127,10 @@ public final class RoutingFeedClient implements AutoCloseable {
         }
     }
 
-    /** Claims the first replica without a recent failure, or else the one that failed first. Pauses if none is due. */
+    /**
+     * Claims the first replica without a recent failure, if possible on another host than the other source, or else the
+     * one that failed first. Pauses if none is due.
+     */
     private synchronized Optional<URI> claim(List<URI> addresses) throws InterruptedException {
         long now = nanoClock.getAsLong();
         failures.values().removeIf(failure -> now - failure.atNanos() > RECENT_FAILURE.toNanos());
@@ -137,12 +141,17 @@ public final class RoutingFeedClient implements AutoCloseable {
         Optional<URI> next = addresses.stream()
                 .filter(address -> !needsRunningReplica || hasResponded(address))
                 .filter(address -> !claimed.contains(address) && sinceFailure(address, now) >= RETRY_DELAY.toNanos())
-                .max(Comparator.comparingLong(address -> sinceFailure(address, now)));
+                .max(Comparator.<URI>comparingLong(address -> sinceFailure(address, now))
+                        .thenComparing(address -> claimed.stream().noneMatch(other -> isSameHost(other, address))));
         next.ifPresent(claimed::add);
         if (next.isEmpty()) {
             pause(now + RETRY_DELAY.toNanos());
         }
         return next;
+    }
+
+    private static boolean isSameHost(URI first, URI second) {
+        return Objects.equals(first.getHost(), second.getHost());
     }
 
     private boolean hasResponded(URI address) {

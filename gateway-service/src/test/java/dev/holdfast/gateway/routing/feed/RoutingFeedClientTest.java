@@ -24,8 +24,10 @@ class RoutingFeedClientTest {
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(InstantSource.system());
     private final List<RoutingFeedServer> servers =
             List.of(new RoutingFeedServer(store), new RoutingFeedServer(store), new RoutingFeedServer(store));
-    private final List<URI> addresses =
-            servers.stream().map(RoutingFeedServer::address).toList();
+    private final List<URI> addresses = List.of(
+            servers.get(0).address(),
+            servers.get(1).address(),
+            URI.create("http://localhost:" + servers.get(2).address().getPort()));
     private final RoutingFeedClient client = new RoutingFeedClient(
             "gateway 1",
             new FeedTransport(() -> addresses, Credentials.NONE, true),
@@ -60,13 +62,18 @@ class RoutingFeedClientTest {
     }
 
     @Test
+    void followsReplicasOnDifferentHosts() {
+        assertThat(servers.get(2).acknowledged().value()).isOne();
+    }
+
+    @Test
     void replacesKilledAndFrozenSources() {
         servers.get(0).freeze();
-        servers.get(1).close();
+        servers.get(2).close();
 
         declare("blog");
 
-        await().until(() -> servers.get(2).acknowledged().value() == 2);
+        await().until(() -> servers.get(1).acknowledged().value() == 2);
         assertThat(applied).containsExactly(1L, 2L);
         assertThat(client.state().clusters()).hasSize(2);
     }

@@ -8,6 +8,7 @@ import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.postgres.SlotName;
+import dev.holdfast.platform.client.SaltedPasswordCache;
 import dev.holdfast.platform.tls.PemSocketFactory;
 import java.net.SocketTimeoutException;
 import java.net.URLEncoder;

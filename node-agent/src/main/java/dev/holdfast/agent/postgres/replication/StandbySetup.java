@@ -210,7 +210,7 @@ public final class StandbySetup {
         boolean released;
         try {
             local.configuration().apply(local.configuration().standbySettings(Optional.empty()), false);
-            released = stopReceiver();
+            released = awaitNoReceiver();
         } catch (PostgresException e) {
             log.info(
                     "Stopping the standby before the clone, because its WAL receiver cannot be stopped: {}",
@@ -253,7 +253,7 @@ public final class StandbySetup {
         }
         // The startup process has now been signaled, and loads the new setting before it next chooses a WAL source. A
         // receiver that it requested earlier already exists, or appears before the second check.
-        if (!stopReceiver()) {
+        if (!awaitNoReceiver()) {
             throw new PostgresException("Timed out waiting for the WAL receiver to stop");
         }
         // After a restart the receive LSN is unknown, so the end of WAL is known only after replay.
@@ -313,19 +313,19 @@ public final class StandbySetup {
         }
     }
 
-    private boolean stopReceiver() throws PostgresException, InterruptedException {
+    private boolean awaitNoReceiver() throws PostgresException, InterruptedException {
         AtomicInteger idleChecks = new AtomicInteger();
         return ReplayWait.pollUntil(local, local.timeouts().stream(), () -> {
-            idleChecks.set(ensureNoReceiver() ? idleChecks.get() + 1 : 0);
+            idleChecks.set(hasReceiver() ? 0 : idleChecks.get() + 1);
             return idleChecks.get() >= CHECKS_WITHOUT_RECEIVER;
         });
     }
 
-    /** Terminates the WAL receiver; returns true if there was none. While connecting, it shows only as a process. */
-    private boolean ensureNoReceiver() throws PostgresException {
+    /** While it connects, a WAL receiver shows only as a process. */
+    private boolean hasReceiver() throws PostgresException {
         return local.queryValue("""
-                        SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'walreceiver'
-                        UNION ALL SELECT false FROM pg_stat_wal_receiver""").isEmpty();
+                        SELECT pid FROM pg_stat_activity WHERE backend_type = 'walreceiver'
+                        UNION ALL SELECT pid FROM pg_stat_wal_receiver""").isPresent();
     }
 
     private ActionResult replaceDiverged(
@@ -453,7 +453,6 @@ public final class StandbySetup {
         StandbyStarter.Comparison found = starter.compare(source, primary);
         if (found.ahead().isPresent()) {
             local.configuration().apply(local.configuration().standbySettings(Optional.empty()), false);
-            ensureNoReceiver();
             throw new PostgresException(found.ahead().get());
         }
         return found.result();

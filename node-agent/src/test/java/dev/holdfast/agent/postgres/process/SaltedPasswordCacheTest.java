@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.platform.client.SaltedPasswordCache;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import javax.crypto.SecretKeyFactory;

@@ -11,10 +11,12 @@ import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.StoredSharedTokenAgents;
+import dev.holdfast.platform.store.WarmUpTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLTransientException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import javax.sql.DataSource;
@@ -161,8 +163,12 @@ public class PostgresStoreAutoConfiguration {
     }
 
     @Bean
-    StoreWarmUp storeWarmUp(StoreTransactions transactions, StoreRepositories tables, StoreEncryption encryption) {
-        return new StoreWarmUp(transactions, tables, encryption, new Random());
+    StoreWarmUp storeWarmUp(
+            StoreTransactions transactions,
+            StoreRepositories tables,
+            StoreEncryption encryption,
+            List<WarmUpTask> tasks) {
+        return new StoreWarmUp(transactions, tables, encryption, tasks, new Random());
     }
 
     @Bean

@@ -2,6 +2,7 @@ package dev.holdfast.platform.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import dev.holdfast.platform.client.SaltedPasswordCache;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -12,6 +13,10 @@ import org.springframework.beans.factory.config.DestructionAwareBeanPostProcesso
 
 /** Makes a pool whose URL has several hosts follow the store's primary, and opens connections outside a pool. */
 record StoreConnections(LongSupplier nanoClock) implements DestructionAwareBeanPostProcessor {
+
+    static {
+        SaltedPasswordCache.install();
+    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {

@@ -122,15 +122,8 @@ final class StoreTransactions {
     }
 
     /** Runs {@code work} and rolls back. It may pause for long, so it must lock nothing that others need. */
-    void runAndRollBack(Runnable work) {
-        withRetries(() -> runOnce(
-                WRITE,
-                timeoutStatements(WARM_UP_IDLE_TIMEOUT),
-                () -> {
-                    work.run();
-                    return true;
-                },
-                true));
+    <T> T runAndRollBack(Supplier<T> work) {
+        return withRetries(() -> runOnce(WRITE, timeoutStatements(WARM_UP_IDLE_TIMEOUT), work, true));
     }
 
     private void acquireChangePermit() {

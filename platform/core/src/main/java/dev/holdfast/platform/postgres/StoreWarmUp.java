@@ -16,14 +16,17 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.lifecycle.StopSignal;
 import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.WarmUpTask;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationSubject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,43 +37,96 @@ import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 
 /**
- * Loads the classes that changes need, before the service is ready. That takes seconds on a busy host, which the first
- * change would otherwise spend with the revision lock held, and past its timeouts.
+ * Loads the classes that changes need, and runs the {@link WarmUpTask}s. That takes seconds on a busy host, which the
+ * first change would otherwise spend with the revision lock held, and past its timeouts.
  *
- * <p>It runs a sample change without the lock, and rolls it back. All keys are random, so it waits for no other
- * transaction, and none waits for it.
+ * <p>It runs sample changes without the lock, and rolls them back. All keys are random, so it waits for no other
+ * transaction, and none waits for it. The first attempt precedes readiness, and later ones run in the background.
  */
-record StoreWarmUp(
-        StoreTransactions transactions, StoreRepositories tables, StoreEncryption encryption, RandomGenerator random)
-        implements ApplicationRunner {
+final class StoreWarmUp implements ApplicationRunner, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(StoreWarmUp.class);
 
     private static final String NAME = "warm-up";
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
-    /** A service must start without the store, and with one that is read-only. */
+    private final StoreTransactions transactions;
+    private final StoreRepositories tables;
+    private final StoreEncryption encryption;
+    private final RandomGenerator random;
+    private final List<WarmUpTask> pending = new ArrayList<>();
+    private final StopSignal closed = new StopSignal();
+
+    StoreWarmUp(
+            StoreTransactions transactions,
+            StoreRepositories tables,
+            StoreEncryption encryption,
+            List<WarmUpTask> tasks,
+            RandomGenerator random) {
+        this.transactions = transactions;
+        this.tables = tables;
+        this.encryption = encryption;
+        this.random = random;
+        pending.add(StoreWarmUp::writeAndRead);
+        pending.addAll(tasks);
+    }
+
+    /** A service must start without the store, as it does when it is the one that creates the store's primary. */
     @Override
     public void run(ApplicationArguments arguments) {
-        try {
-            warmUp();
-        } catch (RuntimeException e) {
-            log.warn("Skipped the warm-up of the store, so the first change will be slower: {}", e.getMessage());
+        if (!attempt()) {
+            Thread.ofVirtual().name("store-warm-up").start(this::retry);
         }
     }
 
-    /** @throws StoreUnavailableException if the store is unavailable */
-    void warmUp() {
-        transactions.runAndRollBack(() -> {
-            RevisionCounter counter = RevisionCounter.read(tables.jdbc());
-            Revision unused = new Revision(random.nextLong(Long.MAX_VALUE / 4, Long.MAX_VALUE / 2));
-            RevisionCounter sample =
-                    new RevisionCounter(unused, counter.now(), counter.encryptionKeys(), counter.encryptionEpoch());
-            // The clock stands still, because the limit on the duration of a change protects only the lock.
-            writeAndRead(new PostgresChange(tables, Duration.ZERO, sample, encryption.cipherFor(counter), () -> 0));
-        });
+    private void retry() {
+        while (!closed.await(RETRY_INTERVAL) && !attempt()) {
+            log.debug("The warm-up is still pending");
+        }
     }
 
-    private static void writeAndRead(StateChange change) {
+    /** Returns false if it must be repeated. */
+    private boolean attempt() {
+        try {
+            return runPendingTasks();
+        } catch (StoreUnavailableException e) {
+            log.debug("The warm-up waits for the store: {}", e.getMessage());
+            return false;
+        } catch (RuntimeException e) {
+            log.warn("The warm-up failed, so the first change and the first failover will be slower", e);
+            return true;
+        }
+    }
+
+    /**
+     * Returns whether all tasks are done.
+     *
+     * @throws StoreUnavailableException if the store is unavailable
+     */
+    synchronized boolean runPendingTasks() {
+        for (WarmUpTask task : List.copyOf(pending)) {
+            if (transactions.runAndRollBack(() -> task.run(newChange()))) {
+                pending.remove(task);
+            }
+        }
+        return pending.isEmpty();
+    }
+
+    private StateChange newChange() {
+        RevisionCounter counter = RevisionCounter.read(tables.jdbc());
+        Revision unused = new Revision(random.nextLong(Long.MAX_VALUE / 4, Long.MAX_VALUE / 2));
+        RevisionCounter sample =
+                new RevisionCounter(unused, counter.now(), counter.encryptionKeys(), counter.encryptionEpoch());
+        // The clock stands still, because the limit on the duration of a change protects only the lock.
+        return new PostgresChange(tables, Duration.ZERO, sample, encryption.cipherFor(counter), () -> 0);
+    }
+
+    @Override
+    public void close() {
+        closed.stop();
+    }
+
+    private static boolean writeAndRead(StateChange change) {
         String id = NAME + "-" + change.revision().value();
         change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, NAME, NAME));
         ZoneId zone = new ZoneId(NAME);
@@ -108,5 +164,6 @@ record StoreWarmUp(
                 Revision.NONE));
         change.clusterSnapshot(cluster);
         change.opinionsOn(node.id());
+        return true;
     }
 }

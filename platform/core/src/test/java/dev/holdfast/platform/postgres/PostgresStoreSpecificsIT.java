@@ -239,7 +239,7 @@ class PostgresStoreSpecificsIT {
             locker.setAutoCommit(false);
             statement.execute("SELECT FROM revision_counter FOR UPDATE");
 
-            opened.warmUp().warmUp();
+            assertThat(opened.warmUp().runPendingTasks()).isTrue();
 
             assertThat(opened.store().<ClusterState>read(ClusterStateReplica::readAll))
                     .isEqualTo(ClusterState.EMPTY);

@@ -1,4 +1,4 @@
-package dev.holdfast.agent.postgres.process;
+package dev.holdfast.platform.client;
 
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
@@ -18,15 +18,15 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the salted passwords of SCRAM logins, as RFC 5802 allows a client to. Deriving one is most of the cost of a login,
- * and the agent logs in every few seconds. pgjdbc 42.7 has no such cache, but uses the first security provider that has
- * the algorithm. Thread-safe.
+ * Keeps the salted passwords of SCRAM logins, as RFC 5802 allows a client to. Deriving one is most of the cost of a login.
+ * An agent logs in every few seconds, and a service replaces all of its connections when the store fails over. pgjdbc
+ * 42.7 has no such cache, but uses the first security provider that has the algorithm. Thread-safe.
  */
-final class SaltedPasswordCache extends SecretKeyFactorySpi {
+public final class SaltedPasswordCache extends SecretKeyFactorySpi {
 
     private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
 
-    /** An agent has one password, and a second one during a rotation. */
+    /** A process has one password, and a second one during a rotation. */
     private static final int MAX_SIZE = 8;
 
     private static final Map<Input, byte[]> KEYS = new ConcurrentHashMap<>();
@@ -40,11 +40,12 @@ final class SaltedPasswordCache extends SecretKeyFactorySpi {
     }
 
     /** Further calls have no effect, and neither does this one on a JVM that accepts only signed providers. */
-    static void install() {
+    public static void install() {
         Security.insertProviderAt(new CacheProvider(), 1);
     }
 
-    static int size() {
+    /** Returns the number of cached keys. */
+    public static int size() {
         return KEYS.size();
     }
 
