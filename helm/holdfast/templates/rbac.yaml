@@ -1,7 +1,13 @@
+{{- /* Takes the root and the name of a service. Nonempty if the running health pods contain that service. */}}
+{{- define "holdfast.healthPodsServe" }}
+{{- $root := first . }}
+{{- $running := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (print (include "holdfast.fullname" $root) "-health") }}
+{{- dig "spec" "template" "metadata" "labels" (print "holdfast.dev/serves-" (last .)) "" $running }}
+{{- end }}
+
 {{- /* Nonempty if the compact control plane is declared, or if its pods run until this upgrade has replaced them. */}}
 {{- define "holdfast.runsCompactControlPlane" }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (print (include "holdfast.fullname" .) "-health") }}
-{{- or .Values.compactControlPlane (dig "spec" "template" "metadata" "labels" "holdfast.dev/serves-failover" "" $running) }}
+{{- or .Values.compactControlPlane (include "holdfast.healthPodsServe" (list . "failover")) }}
 {{- end }}
 
 {{- /*

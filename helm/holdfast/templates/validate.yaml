@@ -112,7 +112,7 @@
   {{- $label := print "holdfast.dev/serves-" $name }}
   {{- $replicas := int (get $.Values $name).replicas }}
   {{- $running := lookup "apps/v1" "Deployment" $.Release.Namespace (print $fullname "-" $name) }}
-  {{- $isHosted := dig "spec" "template" "metadata" "labels" $label "" $observers }}
+  {{- $isHosted := include "holdfast.healthPodsServe" (list $ $name) }}
   {{- $isRolledOut := eq (dig "status" "updatedReplicas" 0 $observers | int) (dig "spec" "replicas" 0 $observers | int) }}
   {{- if and (eq $replicas 0) (not $.Values.compactControlPlane) }}
     {{- fail (printf "%s.replicas must be at least 1 without compactControlPlane" $name) }}

@@ -55,3 +55,8 @@ logging:
   level:
     # This logger only repeats the exception message as a warning.
     org.hibernate.orm.jdbc.error: "off"
+    # The rest is for failover-service. In the control plane, the levels of the last service to start apply to all.
+    # Warns on every connection to PgBouncer's admin console that its version is not a supported PostgreSQL version.
+    org.postgresql.jdbc.PgConnection: error
+    # Warns of each request to etcd that is abandoned because another member has responded. The caller logs failures.
+    io.etcd.jetcd.impl: "off"

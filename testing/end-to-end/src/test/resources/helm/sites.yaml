@@ -27,10 +27,5 @@ postgresClusters:
   db:
     postgresVersion: 0
     resources: *small
-    # Two dozen pods saturate two cores, and delay responses by seconds. With the defaults, that causes failovers.
-    check: {interval: 3s, timeout: 3s}
-    postgresql:
-      failover:
-        timing: {freshness: 5s, promote: 30s, verify: 30s}
     sites:
       west: {nodes: [{priority: 2}]}

@@ -1,19 +1,27 @@
 package dev.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests adding, removing and repointing standbys during writes, with the commands that the control plane sends. */
@@ -64,6 +72,45 @@ class StandbysOnPostgresIT {
             Awaitility.await()
                     .atMost(TIMEOUT)
                     .until(() -> c.sql("SELECT count(*) FROM orders").equals("3"));
+        }
+    }
+
+    /** Linux drops connection attempts while a server's backlog is full, as a lost machine does. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void standbyEndsItsStreamFromSilentMachineButNotFromFrozenServer() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        List<Socket> backlog = new ArrayList<>();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            a.signal("STOP");
+            try {
+                assertThat(b.api().checkUpstream(300).upstream()).contains(a.node);
+
+                assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> {
+                    while (true) {
+                        backlog.add(new Socket());
+                        backlog.getLast()
+                                .connect(
+                                        new InetSocketAddress(
+                                                a.address().host(), a.address().port()),
+                                        500);
+                    }
+                });
+
+                // The WAL sender is not frozen, and a message from it rightly cancels a check.
+                Awaitility.await()
+                        .atMost(TIMEOUT)
+                        .until(() -> b.api().checkUpstream(300).upstream().isEmpty());
+            } finally {
+                for (Socket socket : backlog) {
+                    socket.close();
+                }
+                a.signal("CONT");
+            }
+            Awaitility.await().atMost(TIMEOUT).until(() -> b.report().upstream().isPresent());
         }
     }
 

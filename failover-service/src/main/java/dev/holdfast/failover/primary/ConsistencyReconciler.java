@@ -63,7 +63,12 @@ final class ConsistencyReconciler implements AutoCloseable {
     void reconcile(ClusterPrimary stored, PrimaryDecisionInput input, ReconcileContext context) {
         long epoch = stored.record().fencingToken().epoch();
         FailoverPhase phase = stored.record().phase();
-        boolean acceptsWrites = phase == FailoverPhase.RECOVERING || phase == FailoverPhase.STEADY;
+        // After a takeover, the failover of a lost primary must not wait for the lookup.
+        boolean responds = Optional.ofNullable(
+                        input.reports().get(stored.record().primaryState().primary()))
+                .filter(report -> !report.freshness().overdue())
+                .isPresent();
+        boolean acceptsWrites = phase == FailoverPhase.RECOVERING || (phase == FailoverPhase.STEADY && responds);
         if (!acceptsWrites
                 || epoch == completedEpoch
                 || !input.cluster().cluster().spec().hasAgents()) {

@@ -28,6 +28,7 @@ import dev.holdfast.platform.operation.Holds;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -182,7 +184,7 @@ final class PrimarySupervisor implements AutoCloseable {
         List<NodeCommand> commands = decision.commands(input.policy());
         ClusterSpec settings = snapshot.cluster().spec();
         if (decision.hasChanges()) {
-            commit(context).ifPresent(committed -> {
+            commit(decision, context).ifPresent(committed -> {
                 ClusterPrimary after = committed.after().primary().orElseThrow();
                 execute(committed.decision().commands(input.policy()), after, settings, context);
             });
@@ -260,8 +262,8 @@ final class PrimarySupervisor implements AutoCloseable {
     }
 
     /** Decides again inside a transaction and stores the decision. Returns empty if the cluster was deleted. */
-    private Optional<Commit> commit(ReconcileContext context) {
-        Optional<Commit> commit = context.changeStore(change -> readSnapshot(change)
+    private Optional<Commit> commit(PrimaryDecision tentative, ReconcileContext context) {
+        Function<StateChange, Optional<Commit>> work = change -> readSnapshot(change)
                 .flatMap(newest -> newest.primary().map(current -> {
                     PrimaryDecisionInput input = readInput(change, newest);
                     PrimaryDecision decision = decide(current, input);
@@ -269,7 +271,12 @@ final class PrimarySupervisor implements AutoCloseable {
                     return new Commit(
                             new StoredState(change.revision(), input.now(), input.globalPause(), Optional.of(after)),
                             decision);
-                })));
+                }));
+        // A lost site also causes many changes of health, and writes resume only after these two phases.
+        FailoverPhase next = tentative.decision().record().phase();
+        Optional<Commit> commit = next == FailoverPhase.FENCING || next == FailoverPhase.PROMOTING
+                ? context.changeStoreUrgently(work)
+                : context.changeStore(work);
         commit.ifPresent(done -> aheadOfCache = Optional.of(done.after()));
         return commit;
     }

@@ -14,6 +14,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.postgres.PostgresView.RevisionCounter;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +48,15 @@ final class PostgresChange extends PostgresView implements StateChange {
     private static final String TRACE_ID = "traceId";
 
     /**
-     * The maximum time for which a change may hold the lock; shorter than the lock timeout in
+     * The time for which a change may hold the lock, besides {@link #ROUND_TRIPS}; shorter than the lock timeout in
      * {@link StoreTransactions}.
      */
-    private static final Duration MAX_DURATION = Duration.ofSeconds(3);
+    private static final Duration WORK_DURATION = Duration.ofSeconds(3);
+
+    /** More than the declaration of a cluster needs. Between regions, they take longer than the work. */
+    private static final int ROUND_TRIPS = 40;
+
+    private static final Duration MAX_DURATION = Duration.ofSeconds(10);
 
     /** An import writes every cluster. Other changes time out meanwhile. Shorter than the API proxy's timeout. */
     private static final Duration MAX_IMPORT_DURATION = Duration.ofSeconds(20);
@@ -59,7 +66,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     private final Revision before;
     private final List<Runnable> afterCommit = new ArrayList<>();
     private Revision latest;
-    private Duration maxDuration = MAX_DURATION;
+    private Duration maxDuration;
 
     PostgresChange(
             StoreRepositories tables,
@@ -72,6 +79,8 @@ final class PostgresChange extends PostgresView implements StateChange {
         this.lockedAt = nanoClock.getAsLong();
         this.before = locked.revision();
         this.latest = locked.revision();
+        this.maxDuration = Collections.min(List.of(
+                MAX_DURATION, WORK_DURATION.plus(locked.roundTrip().abs().multipliedBy(ROUND_TRIPS))));
     }
 
     /**

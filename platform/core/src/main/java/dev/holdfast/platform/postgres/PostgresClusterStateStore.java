@@ -59,21 +59,30 @@ final class PostgresClusterStateStore implements ClusterStateStore {
 
     @Override
     public <T> T change(Function<? super StateChange, ? extends T> work) {
-        Applied<T> committed = transactions.change(() -> apply(work), false);
+        return commit(work, false);
+    }
+
+    @Override
+    public <T> T changeUrgently(Function<? super StateChange, ? extends T> work) {
+        return commit(work, true);
+    }
+
+    private <T> T commit(Function<? super StateChange, ? extends T> work, boolean urgent) {
+        Applied<T> committed = transactions.change(() -> apply(work, urgent), false);
         committed.afterCommit().forEach(Runnable::run);
         return committed.result();
     }
 
     @Override
     public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
-        Applied<T> rolledBack = transactions.change(() -> apply(work), true);
+        Applied<T> rolledBack = transactions.change(() -> apply(work, false), true);
         return rolledBack.result();
     }
 
     private record Applied<T>(T result, List<Runnable> afterCommit) {}
 
-    private <T> Applied<T> apply(Function<? super StateChange, ? extends T> work) {
-        RevisionCounter locked = lockWait.record(() -> RevisionCounter.lock(tables.jdbc()));
+    private <T> Applied<T> apply(Function<? super StateChange, ? extends T> work, boolean urgent) {
+        RevisionCounter locked = lockWait.record(() -> RevisionCounter.lock(tables.jdbc(), urgent));
         Timer.Sample held = Timer.start();
         try {
             ColumnCipher cipher = encryption.cipherForChange(locked, tables.jdbc());

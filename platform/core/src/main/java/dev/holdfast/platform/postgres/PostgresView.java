@@ -67,10 +67,13 @@ class PostgresView implements StateView {
      *
      * @param encryptionKeys the fingerprints of the keys that stored values may need, the active one first
      * @param encryptionEpoch incremented whenever the active key changes
+     * @param roundTrip the time between the first two requests of the transaction
      */
-    record RevisionCounter(Revision revision, Instant now, List<String> encryptionKeys, long encryptionEpoch) {
+    record RevisionCounter(
+            Revision revision, Instant now, List<String> encryptionKeys, long encryptionEpoch, Duration roundTrip) {
 
-        private static final String COLUMNS = "value, encryption_keys, encryption_epoch";
+        private static final String COLUMNS = "value, encryption_keys, encryption_epoch,"
+                + " (extract(epoch FROM statement_timestamp() - transaction_timestamp()) * 1000)::bigint AS round_trip";
 
         /** Reads the counter without waiting for changes. */
         static RevisionCounter read(JdbcClient jdbc) {
@@ -79,10 +82,20 @@ class PostgresView implements StateView {
 
         /** Locks the counter, which serializes changes. The clock is read only after the lock is acquired. */
         static RevisionCounter lock(JdbcClient jdbc) {
+            return lock(jdbc, false);
+        }
+
+        /**
+         * Locks the counter as {@link #lock(JdbcClient)} does. Two advisory locks only order the waiting changes: those
+         * that are not urgent pass the first one at a time, so at most one of them precedes an urgent one at the second.
+         */
+        static RevisionCounter lock(JdbcClient jdbc, boolean urgent) {
+            String queue = "pg_advisory_xact_lock('revision_counter'::regclass::oid::int, %d) IS NOT NULL";
             return query(jdbc, """
-                WITH locked AS MATERIALIZED (SELECT %s FROM revision_counter FOR UPDATE)
+                WITH locked AS MATERIALIZED (
+                    SELECT %s FROM revision_counter WHERE (SELECT CASE WHEN %s THEN %s END) FOR UPDATE)
                 SELECT *, clock_timestamp() AS now FROM locked\
-                """.formatted(COLUMNS));
+                """.formatted(COLUMNS, urgent ? "true" : queue.formatted(1), queue.formatted(2)));
         }
 
         private static RevisionCounter query(JdbcClient jdbc, String sql) {
@@ -91,7 +104,8 @@ class PostgresView implements StateView {
                             new Revision(row.getLong("value")),
                             row.getObject("now", OffsetDateTime.class).toInstant(),
                             List.of((String[]) row.getArray("encryption_keys").getArray()),
-                            row.getLong("encryption_epoch")))
+                            row.getLong("encryption_epoch"),
+                            Duration.ofMillis(row.getLong("round_trip"))))
                     .single();
         }
     }

@@ -115,8 +115,8 @@ final class StoreWarmUp implements ApplicationRunner, AutoCloseable {
     private StateChange newChange() {
         RevisionCounter counter = RevisionCounter.read(tables.jdbc());
         Revision unused = new Revision(random.nextLong(Long.MAX_VALUE / 4, Long.MAX_VALUE / 2));
-        RevisionCounter sample =
-                new RevisionCounter(unused, counter.now(), counter.encryptionKeys(), counter.encryptionEpoch());
+        RevisionCounter sample = new RevisionCounter(
+                unused, counter.now(), counter.encryptionKeys(), counter.encryptionEpoch(), counter.roundTrip());
         // The clock stands still, because the limit on the duration of a change protects only the lock.
         return new PostgresChange(tables, Duration.ZERO, sample, encryption.cipherFor(counter), () -> 0);
     }

@@ -100,10 +100,19 @@ public final class ReconcileContext {
      * @throws LeaseLostException if another replica has been granted the lease
      */
     public <T> T changeStore(Function<? super StateChange, ? extends T> work) {
-        return store.change(change -> {
+        return store.change(requiringLease(work));
+    }
+
+    /** Like {@link #changeStore}, but see {@link ClusterStateStore#changeUrgently}. */
+    public <T> T changeStoreUrgently(Function<? super StateChange, ? extends T> work) {
+        return store.changeUrgently(requiringLease(work));
+    }
+
+    private <T> Function<StateChange, T> requiringLease(Function<? super StateChange, ? extends T> work) {
+        return change -> {
             lease.ifPresent(change::requireLease);
             return work.apply(change);
-        });
+        };
     }
 
     /**

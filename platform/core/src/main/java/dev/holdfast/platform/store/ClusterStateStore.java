@@ -25,6 +25,11 @@ public interface ClusterStateStore {
      */
     <T> T change(Function<? super StateChange, ? extends T> work);
 
+    /** Runs {@code work} as {@link #change} does, but ahead of waiting changes. For steps that end an outage. */
+    default <T> T changeUrgently(Function<? super StateChange, ? extends T> work) {
+        return change(work);
+    }
+
     /** Runs {@code work} exactly as {@link #change} does, then rolls back. */
     <T> T dryRun(Function<? super StateChange, ? extends T> work);
 

@@ -8,6 +8,7 @@ import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.agent.AgentAddress;
 import dev.holdfast.model.health.Observer;
@@ -24,6 +25,8 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.client.SharedTokenAgents;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.StoredSharedTokenAgents;
 import dev.holdfast.platform.store.TransactionAbortedException;
@@ -34,12 +37,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -228,6 +233,42 @@ class PostgresStoreSpecificsIT {
                     .isInstanceOf(StoreUnavailableException.class);
             assertThat(store.<Revision>read(view -> view.revision())).isEqualTo(Revision.NONE);
         }
+    }
+
+    @Test
+    void urgentChangeWaitsOnlyForTheFirstOfTheEarlierChanges() throws Exception {
+        PostgresForTests.Database database = PostgresForTests.freshDatabase();
+        List<String> order = new CopyOnWriteArrayList<>();
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database);
+                var locker = database.connect();
+                var statement = locker.createStatement();
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            locker.setAutoCommit(false);
+            statement.execute("SELECT FROM revision_counter FOR UPDATE");
+            List<String> arrivals = List.of("first", "second", "third", "urgent");
+            for (String name : arrivals) {
+                Function<StateChange, Boolean> work = change -> {
+                    change.record(entry(EventType.OBSERVER_LOST));
+                    return order.add(name);
+                };
+                threads.execute(() -> assertThat(
+                                name.equals("urgent")
+                                        ? opened.store().changeUrgently(work)
+                                        : opened.store().change(work))
+                        .isTrue());
+                await().pollInSameThread().pollInterval(Duration.ofMillis(10)).until(() -> {
+                    try (var waiting = statement.executeQuery("""
+                            SELECT count(DISTINCT pid) FROM pg_locks WHERE locktype = 'advisory'
+                                AND database = (SELECT oid FROM pg_database WHERE datname = current_database())""")) {
+                        return waiting.next() && waiting.getInt(1) > arrivals.indexOf(name);
+                    }
+                });
+            }
+            locker.rollback();
+            await().until(() ->
+                    opened.store().<Revision>read(StateView::revision).value() == arrivals.size());
+        }
+        assertThat(order).containsExactly("first", "urgent", "second", "third");
     }
 
     @Test

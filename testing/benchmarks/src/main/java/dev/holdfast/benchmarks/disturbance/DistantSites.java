@@ -3,7 +3,6 @@ package dev.holdfast.benchmarks.disturbance;
 import dev.holdfast.benchmarks.BenchmarkResult;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.ResultLine;
-import dev.holdfast.endtoend.DelayedLink;
 import dev.holdfast.endtoend.site.SiteLoss;
 import dev.holdfast.endtoend.site.SiteOptions;
 import dev.holdfast.endtoend.site.SiteProcess;
@@ -11,15 +10,18 @@ import dev.holdfast.endtoend.site.SiteTraffic;
 import dev.holdfast.endtoend.site.ThreeSites;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs three sites with slow, lossy links under load. No primary may change until its site is really lost. */
-record DistantSites(DelayedLink.Latency link, int minutes) {
+record DistantSites(Duration roundTrip, double lossPercent, int minutes) {
 
     BenchmarkResult measure(Path data) throws Exception {
-        try (ThreeSites installation = ThreeSites.start(data.resolve("holdfast"), SiteOptions.DEFAULT.with(link))) {
+        try (ThreeSites installation =
+                ThreeSites.start(data.resolve("holdfast"), SiteOptions.DEFAULT.withRoundTrip(roundTrip))) {
             installation.awaitSeparation();
+            installation.losePackets(lossPercent);
             long before = epochs(installation);
             SiteTraffic.Result quiet;
             try (SiteTraffic traffic = SiteTraffic.start(installation, SiteTraffic.Commit.QUORUM)) {

@@ -106,8 +106,7 @@ final class DisturbanceBenchmark extends Benchmark {
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
         if (betweenSites.isPresent()) {
-            Duration roundTrip = Duration.ofMillis(betweenSites.get());
-            return new DistantSites(new DelayedLink.Latency(roundTrip, roundTrip, loss), minutes).measure(data);
+            return new DistantSites(Duration.ofMillis(betweenSites.get()), loss, minutes).measure(data);
         }
         DelayedLink.Latency networkLatency = new DelayedLink.Latency(Duration.ofMillis(1), Duration.ofMillis(latency));
         try (DistributedSuite suite = DistributedSuite.start(data);

@@ -2,7 +2,6 @@ package dev.holdfast.endtoend.site;
 
 import dev.holdfast.endtoend.SystemCommand;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,11 +15,14 @@ public final class LoopDisk implements AutoCloseable {
 
     private final Path image;
     private final Path directory;
-    private final Thread unmountAtExit = new Thread(this::unmount);
+    private final MountPoint mountPoint;
 
-    private LoopDisk(Path directory) {
+    private LoopDisk(Path directory) throws IOException {
         this.directory = directory;
         this.image = directory.resolveSibling(directory.getFileName() + ".img");
+        SystemCommand.run("mkfs.ext4", "-q", "-b", "4096", image.toString(), "4G");
+        mount();
+        this.mountPoint = new MountPoint(directory);
     }
 
     /** Returns what is missing on this machine, or empty if nothing is. */
@@ -32,11 +34,7 @@ public final class LoopDisk implements AutoCloseable {
 
     /** Mounts an empty file system on an existing directory. Its files are lost when it is closed. */
     static LoopDisk mount(Path directory) throws IOException {
-        LoopDisk disk = new LoopDisk(directory);
-        SystemCommand.run("mkfs.ext4", "-q", "-b", "4096", disk.image.toString(), "4G");
-        disk.mount();
-        Runtime.getRuntime().addShutdownHook(disk.unmountAtExit);
-        return disk;
+        return new LoopDisk(directory);
     }
 
     private void mount() throws IOException {
@@ -59,19 +57,9 @@ public final class LoopDisk implements AutoCloseable {
         mount();
     }
 
-    private void unmount() {
-        try {
-            SystemCommand.run("umount", "--lazy", directory.toString());
-            Files.delete(image);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
-    public void close() {
-        if (Runtime.getRuntime().removeShutdownHook(unmountAtExit)) {
-            unmount();
-        }
+    public void close() throws IOException {
+        mountPoint.close();
+        Files.delete(image);
     }
 }

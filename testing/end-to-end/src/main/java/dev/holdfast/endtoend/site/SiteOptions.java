@@ -1,7 +1,7 @@
 package dev.holdfast.endtoend.site;
 
-import dev.holdfast.endtoend.DelayedLink;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -9,14 +9,14 @@ import java.util.Optional;
  *
  * @param isColocated whether both primaries and the controller start in one site. The control plane is then not told its
  *     locations, so that it cannot separate them
- * @param link the latency and loss between two sites; empty for none
+ * @param roundTrip the round-trip time between two sites; empty for direct links
  * @param backupRepository the directory for the database's backups, which need pgBackRest; empty for none
  */
 public record SiteOptions(
         Storage storage,
         boolean isColocated,
         SitePrograms.Factory programs,
-        Optional<DelayedLink.Latency> link,
+        Optional<Duration> roundTrip,
         Optional<Path> backupRepository) {
 
     public static final SiteOptions DEFAULT =
@@ -32,22 +32,22 @@ public record SiteOptions(
     }
 
     public SiteOptions with(Storage other) {
-        return new SiteOptions(other, isColocated, programs, link, backupRepository);
+        return new SiteOptions(other, isColocated, programs, roundTrip, backupRepository);
     }
 
     public SiteOptions with(SitePrograms.Factory other) {
-        return new SiteOptions(storage, isColocated, other, link, backupRepository);
+        return new SiteOptions(storage, isColocated, other, roundTrip, backupRepository);
     }
 
-    public SiteOptions with(DelayedLink.Latency other) {
+    public SiteOptions withRoundTrip(Duration other) {
         return new SiteOptions(storage, isColocated, programs, Optional.of(other), backupRepository);
     }
 
     public SiteOptions withBackups(Path repository) {
-        return new SiteOptions(storage, isColocated, programs, link, Optional.of(repository));
+        return new SiteOptions(storage, isColocated, programs, roundTrip, Optional.of(repository));
     }
 
     public SiteOptions colocated() {
-        return new SiteOptions(storage, true, programs, link, backupRepository);
+        return new SiteOptions(storage, true, programs, roundTrip, backupRepository);
     }
 }

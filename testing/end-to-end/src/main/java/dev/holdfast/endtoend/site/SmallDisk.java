@@ -3,7 +3,6 @@ package dev.holdfast.endtoend.site;
 import dev.holdfast.endtoend.SystemCommand;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,19 +17,18 @@ public final class SmallDisk implements AutoCloseable {
 
     private final Path directory;
     private final Path filler;
-    private final Thread unmountAtExit = new Thread(this::unmount);
+    private final MountPoint mountPoint;
 
     private SmallDisk(Path directory) {
         this.directory = directory;
         this.filler = directory.resolve("filler");
+        this.mountPoint = new MountPoint(directory);
     }
 
     /** Mounts an empty file system on an existing directory. Its files are lost when it is closed. */
     public static SmallDisk mount(Path directory) throws IOException {
         SystemCommand.run("mount", "-t", "tmpfs", "-o", "mode=700,size=" + CAPACITY, "holdfast", directory.toString());
-        SmallDisk disk = new SmallDisk(directory);
-        Runtime.getRuntime().addShutdownHook(disk.unmountAtExit);
-        return disk;
+        return new SmallDisk(directory);
     }
 
     /** Uses up the free space. The file system is shrunk first, so that this needs little memory. */
@@ -66,18 +64,8 @@ public final class SmallDisk implements AutoCloseable {
         SystemCommand.run("mount", "-o", "remount,size=" + bytes, directory.toString());
     }
 
-    private void unmount() {
-        try {
-            SystemCommand.run("umount", "--lazy", directory.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
     public void close() {
-        if (Runtime.getRuntime().removeShutdownHook(unmountAtExit)) {
-            unmount();
-        }
+        mountPoint.close();
     }
 }

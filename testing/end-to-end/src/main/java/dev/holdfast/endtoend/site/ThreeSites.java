@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.endtoend.ControlApi;
 import dev.holdfast.endtoend.DatabaseNode;
+import dev.holdfast.endtoend.DelayedLink;
 import dev.holdfast.endtoend.NetworkNamespace;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.endtoend.SystemCommand;
@@ -67,6 +68,7 @@ public final class ThreeSites implements AutoCloseable {
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
     private final String password;
+    private Optional<Duration> roundTrip = Optional.empty();
 
     private ThreeSites(Path directory) throws IOException {
         data = QuickstartDirectory.open(directory);
@@ -100,13 +102,13 @@ public final class ThreeSites implements AutoCloseable {
         for (int number = 1; number <= COUNT; number++) {
             sites.add(new Site(
                     number,
-                    options.link().isPresent()
+                    options.roundTrip().isPresent()
                             ? NetworkNamespace.createWithDelayedLink(NETWORK_OFFSET + number, data.root())
                             : NetworkNamespace.create(NETWORK_OFFSET + number)));
-            if (options.link().isPresent()) {
-                // A packet between two sites crosses the links of both.
-                site(number).network().setLatency(options.link().get().halved());
-            }
+        }
+        if (options.roundTrip().isPresent()) {
+            roundTrip = options.roundTrip();
+            losePackets(0);
         }
         SiteConfiguration configuration = new SiteConfiguration(sites, data, secrets, options);
         for (SiteProcess process : SiteProcess.values()) {
@@ -286,6 +288,15 @@ public final class ThreeSites implements AutoCloseable {
                 .fill();
     }
 
+    /** Drops a share of the packets between distant sites, until {@link #repair}. At 1%, a clone takes minutes. */
+    public void losePackets(double percent) throws IOException {
+        Duration delay = roundTrip.orElseThrow();
+        for (Site site : sites) {
+            // A packet between two sites crosses the links of both.
+            site.network().setLatency(new DelayedLink.Latency(delay, delay, percent).halved());
+        }
+    }
+
     /** Drops all packets between the site and the two others. */
     public void partition(Site site) throws IOException {
         for (Site other : sites) {
@@ -347,6 +358,9 @@ public final class ThreeSites implements AutoCloseable {
     public Optional<String> repair() throws IOException, InterruptedException {
         for (Site site : sites) {
             site.network().restoreRoutes();
+        }
+        if (roundTrip.isPresent()) {
+            losePackets(0);
         }
         for (SmallDisk disk : disks.values()) {
             disk.free();
@@ -453,7 +467,9 @@ public final class ThreeSites implements AutoCloseable {
                 site.network().close();
             }
             disks.values().forEach(SmallDisk::close);
-            loopDisks.values().forEach(LoopDisk::close);
+            for (LoopDisk disk : loopDisks.values()) {
+                disk.close();
+            }
         }
     }
 }
