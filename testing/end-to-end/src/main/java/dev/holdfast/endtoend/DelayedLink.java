@@ -99,16 +99,22 @@ public final class DelayedLink implements AutoCloseable {
 
     private void configure(String command) throws IOException {
         try (SocketChannel filter = SocketChannel.open(UnixDomainSocketAddress.of(controlSocket))) {
-            ByteBuffer response = ByteBuffer.allocate(RESPONSE_BYTES);
-            filter.read(response); // Skip the banner.
+            readUntilPrompt(filter); // The banner.
             filter.write(ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.UTF_8)));
-            response.clear();
-            filter.read(response);
-            String message = new String(response.array(), 0, response.position(), StandardCharsets.UTF_8);
+            String message = readUntilPrompt(filter);
             if (!message.contains("Success")) {
                 throw new IOException("wirefilter rejected \"" + command + "\": " + message.strip());
             }
         }
+    }
+
+    private static String readUntilPrompt(SocketChannel filter) throws IOException {
+        ByteBuffer response = ByteBuffer.allocate(RESPONSE_BYTES);
+        String text = "";
+        while (!text.contains("VDEwf$") && filter.read(response) > 0) {
+            text = new String(response.array(), 0, response.position(), StandardCharsets.UTF_8);
+        }
+        return text;
     }
 
     /** Both programs exit when their standard input closes, which happens when this process exits. */

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
         description = "Measures the write outage and data loss when one of three sites is killed or partitioned.")
 final class SiteLossBenchmark extends Benchmark {
 
-    /** Twelve JVMs start on the same cores, which makes the timeouts grow. */
+    /** Twelve JVMs start on the same cores, which makes the timeouts grow. Then they compile the code of the load. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(45);
 
     /** What is measured. */
@@ -139,11 +138,9 @@ final class SiteLossBenchmark extends Benchmark {
             if (subject == Subject.DEFAULT) {
                 installation.awaitSeparation();
             }
-            TimeUnit.NANOSECONDS.sleep(SETTLE_TIME.toNanos());
-            String epochs = "epochs before the fault: store %d, database %d"
-                    .formatted(installation.epoch(SiteProcess.STORE), installation.epoch(SiteProcess.DATABASE));
-            SiteLoss.Result result = fault.run(installation, installation.primarySite(SiteProcess.DATABASE));
-            System.out.println(result + "; " + epochs);
+            SiteLoss.Result result =
+                    fault.run(installation, installation.primarySite(SiteProcess.DATABASE), SETTLE_TIME);
+            System.out.println(result);
             Files.write(directory.resolve("timeline.txt"), result.timeline());
             if (subject != Subject.BASELINE) {
                 results.add(result);

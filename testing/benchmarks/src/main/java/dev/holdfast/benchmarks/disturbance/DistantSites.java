@@ -19,10 +19,10 @@ record DistantSites(Duration roundTrip, double lossPercent, int minutes) {
 
     BenchmarkResult measure(Path data) throws Exception {
         try (ThreeSites installation =
-                ThreeSites.start(data.resolve("holdfast"), SiteOptions.DEFAULT.withRoundTrip(roundTrip))) {
+                ThreeSites.start(data.resolve("holdfast"), SiteOptions.DEFAULT.withDelayedLinks())) {
             installation.awaitSeparation();
-            installation.losePackets(lossPercent);
             long before = epochs(installation);
+            installation.degradeLinks(roundTrip, lossPercent);
             SiteTraffic.Result quiet;
             try (SiteTraffic traffic = SiteTraffic.start(installation, SiteTraffic.Commit.QUORUM)) {
                 TimeUnit.MINUTES.sleep(minutes);

@@ -67,8 +67,13 @@ public enum SiteLoss {
 
     /** Loses a site of a healthy installation under load, waits until writes resume, and repairs the site. */
     public Result run(ThreeSites installation, Site site) throws Exception {
+        return run(installation, site, WARM_UP);
+    }
+
+    /** Like {@link #run(ThreeSites, Site)}, but the load runs for this long before the fault. */
+    public Result run(ThreeSites installation, Site site, Duration warmUp) throws Exception {
         try (SiteTraffic traffic = SiteTraffic.start(installation, SiteTraffic.Commit.QUORUM)) {
-            TimeUnit.NANOSECONDS.sleep(WARM_UP.toNanos());
+            TimeUnit.NANOSECONDS.sleep(warmUp.toNanos());
             List<String> roles = new ArrayList<>();
             List<SiteProcess> standbys = new ArrayList<>();
             for (SiteProcess cluster : ThreeSites.CLUSTERS) {

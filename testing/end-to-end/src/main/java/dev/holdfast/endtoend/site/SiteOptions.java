@@ -1,7 +1,6 @@
 package dev.holdfast.endtoend.site;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -9,18 +8,18 @@ import java.util.Optional;
  *
  * @param isColocated whether both primaries and the controller start in one site. The control plane is then not told its
  *     locations, so that it cannot separate them
- * @param roundTrip the round-trip time between two sites; empty for direct links
+ * @param hasDelayedLinks whether {@link ThreeSites#degradeLinks} is possible
  * @param backupRepository the directory for the database's backups, which need pgBackRest; empty for none
  */
 public record SiteOptions(
         Storage storage,
         boolean isColocated,
         SitePrograms.Factory programs,
-        Optional<Duration> roundTrip,
+        boolean hasDelayedLinks,
         Optional<Path> backupRepository) {
 
     public static final SiteOptions DEFAULT =
-            new SiteOptions(Storage.HOST_DISK, false, SitePrograms::current, Optional.empty(), Optional.empty());
+            new SiteOptions(Storage.HOST_DISK, false, SitePrograms::current, false, Optional.empty());
 
     /** Where the processes keep their data. */
     public enum Storage {
@@ -32,22 +31,22 @@ public record SiteOptions(
     }
 
     public SiteOptions with(Storage other) {
-        return new SiteOptions(other, isColocated, programs, roundTrip, backupRepository);
+        return new SiteOptions(other, isColocated, programs, hasDelayedLinks, backupRepository);
     }
 
     public SiteOptions with(SitePrograms.Factory other) {
-        return new SiteOptions(storage, isColocated, other, roundTrip, backupRepository);
+        return new SiteOptions(storage, isColocated, other, hasDelayedLinks, backupRepository);
     }
 
-    public SiteOptions withRoundTrip(Duration other) {
-        return new SiteOptions(storage, isColocated, programs, Optional.of(other), backupRepository);
+    public SiteOptions withDelayedLinks() {
+        return new SiteOptions(storage, isColocated, programs, true, backupRepository);
     }
 
     public SiteOptions withBackups(Path repository) {
-        return new SiteOptions(storage, isColocated, programs, roundTrip, Optional.of(repository));
+        return new SiteOptions(storage, isColocated, programs, hasDelayedLinks, Optional.of(repository));
     }
 
     public SiteOptions colocated() {
-        return new SiteOptions(storage, true, programs, roundTrip, backupRepository);
+        return new SiteOptions(storage, true, programs, hasDelayedLinks, backupRepository);
     }
 }

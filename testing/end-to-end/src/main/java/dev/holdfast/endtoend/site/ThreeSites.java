@@ -68,7 +68,7 @@ public final class ThreeSites implements AutoCloseable {
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
     private final String password;
-    private Optional<Duration> roundTrip = Optional.empty();
+    private boolean areLinksDegraded;
 
     private ThreeSites(Path directory) throws IOException {
         data = QuickstartDirectory.open(directory);
@@ -102,13 +102,9 @@ public final class ThreeSites implements AutoCloseable {
         for (int number = 1; number <= COUNT; number++) {
             sites.add(new Site(
                     number,
-                    options.roundTrip().isPresent()
+                    options.hasDelayedLinks()
                             ? NetworkNamespace.createWithDelayedLink(NETWORK_OFFSET + number, data.root())
                             : NetworkNamespace.create(NETWORK_OFFSET + number)));
-        }
-        if (options.roundTrip().isPresent()) {
-            roundTrip = options.roundTrip();
-            losePackets(0);
         }
         SiteConfiguration configuration = new SiteConfiguration(sites, data, secrets, options);
         for (SiteProcess process : SiteProcess.values()) {
@@ -288,13 +284,13 @@ public final class ThreeSites implements AutoCloseable {
                 .fill();
     }
 
-    /** Drops a share of the packets between distant sites, until {@link #repair}. At 1%, a clone takes minutes. */
-    public void losePackets(double percent) throws IOException {
-        Duration delay = roundTrip.orElseThrow();
+    /** Delays and drops packets between any two sites, until {@link #repair}. A clone would take minutes meanwhile. */
+    public void degradeLinks(Duration roundTrip, double lossPercent) throws IOException {
         for (Site site : sites) {
             // A packet between two sites crosses the links of both.
-            site.network().setLatency(new DelayedLink.Latency(delay, delay, percent).halved());
+            site.network().setLatency(new DelayedLink.Latency(roundTrip, roundTrip, lossPercent).halved());
         }
+        areLinksDegraded = true;
     }
 
     /** Drops all packets between the site and the two others. */
@@ -359,8 +355,8 @@ public final class ThreeSites implements AutoCloseable {
         for (Site site : sites) {
             site.network().restoreRoutes();
         }
-        if (roundTrip.isPresent()) {
-            losePackets(0);
+        if (areLinksDegraded) {
+            degradeLinks(Duration.ZERO, 0);
         }
         for (SmallDisk disk : disks.values()) {
             disk.free();
