@@ -48,8 +48,6 @@ postgresClusters:
     postgresVersion: 18
     # In each region, so that a primary and a standby remain when the other is lost.
     replicas: 2
-    # A check needs two round trips, and observers in other regions take part. The default timeout is 200ms.
-    check: {type: POSTGRESQL, timeout: 500ms}
     postgresql:
       listeners: {readWrite: 5432, readOnly: 5433}
       failover: {failureDomain: REGION}
