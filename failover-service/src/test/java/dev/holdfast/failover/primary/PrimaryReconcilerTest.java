@@ -88,9 +88,11 @@ class PrimaryReconcilerTest {
     }
 
     @Test
-    void idleDecisionCoversOnlyUnchangedEvidenceForASecond() {
+    void idleDecisionCoversOnlyUnchangedEvidenceForASecond() throws Exception {
         startReplica();
         awaitSteady();
+        stop(); // A command in flight would change the evidence.
+        running.clear();
         ClusterPrimary stored = primary();
         PrimaryDecisionInput input = currentInput();
         IdleDecision idle = new IdleDecision(stored, input);

@@ -220,7 +220,7 @@ class PostgresStoreSpecificsIT {
             ClusterStateStore store = opened.storeWith(nanos::get);
             assertThatThrownBy(() -> store.change(change -> {
                         change.record(entry(EventType.REGION_DECLARED));
-                        nanos.addAndGet(Duration.ofMillis(3_001).toNanos());
+                        nanos.addAndGet(Duration.ofMillis(10_001).toNanos());
                         return change.put(region("north", "a"));
                     }))
                     .isInstanceOf(TransactionAbortedException.class)
@@ -228,7 +228,7 @@ class PostgresStoreSpecificsIT {
             assertThatThrownBy(() -> store.change(change -> {
                         change.record(entry(EventType.REGION_DECLARED));
                         change.put(region("north", "a"));
-                        return nanos.addAndGet(Duration.ofMillis(3_001).toNanos());
+                        return nanos.addAndGet(Duration.ofMillis(10_001).toNanos());
                     }))
                     .isInstanceOf(StoreUnavailableException.class);
             assertThat(store.<Revision>read(view -> view.revision())).isEqualTo(Revision.NONE);

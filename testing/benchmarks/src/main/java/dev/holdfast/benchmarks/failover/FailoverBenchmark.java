@@ -34,6 +34,9 @@ final class FailoverBenchmark extends Benchmark {
 
     private static final Duration WARM_UP = Duration.ofSeconds(2);
 
+    /** Before the first fault, so that it does not compete with the compilation of the code that serves the load. */
+    private static final Duration FIRST_WARM_UP = Duration.ofSeconds(30);
+
     private static final Duration COOL_DOWN = Duration.ofSeconds(1);
 
     /** A wait longer than this indicates a defect. */
@@ -134,7 +137,7 @@ final class FailoverBenchmark extends Benchmark {
                     for (ClusterUnderTest cluster : clusters) {
                         String progress = round + "/" + runOptions.runs() + " ";
                         try {
-                            FailoverRun run = run(cluster, fault);
+                            FailoverRun run = run(cluster, fault, completed.isEmpty() ? FIRST_WARM_UP : WARM_UP);
                             System.out.println(progress + run);
                             completed.add(run);
                         } catch (InterruptedException e) {
@@ -165,14 +168,14 @@ final class FailoverBenchmark extends Benchmark {
                 .toList();
     }
 
-    private FailoverRun run(ClusterUnderTest database, Fault fault) throws Exception {
+    private FailoverRun run(ClusterUnderTest database, Fault fault, Duration warmUp) throws Exception {
         database.awaitRecovered(TIMEOUT);
         database.prepare();
         String primary = database.primary();
         long postmasterPid = database.node(primary).postmasterPid().orElseThrow();
         try (WriteTraffic traffic = new WriteTraffic(database.target())) {
             traffic.start();
-            TimeUnit.NANOSECONDS.sleep(WARM_UP.toNanos());
+            TimeUnit.NANOSECONDS.sleep(warmUp.toNanos());
             Fault.Timing timing =
                     new Fault.Timing(Duration.ofSeconds(freezeSeconds), Duration.ofSeconds(partitionSeconds));
             fault.inject(database, primary);
