@@ -176,6 +176,8 @@ class AlertsIT {
                             .map(JSON::readTree)
                             .map(body -> body.at("/commonLabels/alertname").asString() + " "
                                     + body.path("status").asString())
+                            // Expected if the receivers are down for more than a minute.
+                            .filteredOn(notification -> !notification.startsWith("HoldfastReceiverFailing "))
                             .containsExactlyElementsOf(expected.stream()
                                     .map("HoldfastRegionDown "::concat)
                                     .toList());
@@ -184,6 +186,7 @@ class AlertsIT {
                                     .flatMap(request -> JSON.readTree(request.body())
                                             .path("alerts")
                                             .valueStream())
+                                    .filter(alert -> !alert.required("rule").asString().equals("RECEIVER_FAILING"))
                                     .distinct()
                                     .map(alert -> alert.path("state").asString().toLowerCase(Locale.ROOT)))
                             .containsExactlyElementsOf(expected);
