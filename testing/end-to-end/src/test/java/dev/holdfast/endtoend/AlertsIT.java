@@ -186,7 +186,8 @@ class AlertsIT {
                                     .flatMap(request -> JSON.readTree(request.body())
                                             .path("alerts")
                                             .valueStream())
-                                    .filter(alert -> !alert.required("rule").asString().equals("RECEIVER_FAILING"))
+                                    .filter(alert ->
+                                            !alert.required("rule").asString().equals("RECEIVER_FAILING"))
                                     .distinct()
                                     .map(alert -> alert.path("state").asString().toLowerCase(Locale.ROOT)))
                             .containsExactlyElementsOf(expected);
