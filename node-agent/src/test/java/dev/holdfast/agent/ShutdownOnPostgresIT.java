@@ -51,6 +51,11 @@ class ShutdownOnPostgresIT {
             AgentUnderTest.signal("CONT", frozen);
             a.execute(2, 3, new CommandAction.Resume());
             b.awaitProbe("/replica", 200);
+            // A WAL sender that has not started to stream yet would not hold up the shutdown.
+            Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .until(() -> a.sql("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'")
+                            .equals("1"));
             String frozenAgain = freezeReceiver(b);
             long stopping = a.postmaster();
             a.signal("INT");
