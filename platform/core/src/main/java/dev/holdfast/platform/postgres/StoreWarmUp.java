@@ -1,5 +1,6 @@
 package dev.holdfast.platform.postgres;
 
+import java.util.Collections;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -41,7 +42,8 @@ import org.springframework.boot.ApplicationRunner;
  * first change would otherwise spend with the revision lock held, and past its timeouts.
  *
  * <p>It runs sample changes without the lock, and rolls them back. All keys are random, so it waits for no other
- * transaction, and none waits for it. The first attempt precedes readiness, and later ones run in the background.
+ * transaction, and none waits for it. Only one short sample precedes readiness. The tasks make hundreds of round trips,
+ * so they run in the background.
  */
 final class StoreWarmUp implements ApplicationRunner, AutoCloseable {
 
@@ -49,6 +51,9 @@ final class StoreWarmUp implements ApplicationRunner, AutoCloseable {
 
     private static final String NAME = "warm-up";
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+    /** The JVM interprets a method until it has been called about 200 times. One run only loads the classes. */
+    private static final int RUNS = 12;
 
     private final StoreTransactions transactions;
     private final StoreRepositories tables;
@@ -67,49 +72,53 @@ final class StoreWarmUp implements ApplicationRunner, AutoCloseable {
         this.tables = tables;
         this.encryption = encryption;
         this.random = random;
-        pending.add(StoreWarmUp::writeAndRead);
-        pending.addAll(tasks);
+        Collections.nCopies(RUNS, tasks).forEach(pending::addAll);
     }
 
     /** A service must start without the store, as it does when it is the one that creates the store's primary. */
     @Override
     public void run(ApplicationArguments arguments) {
-        if (!attempt()) {
-            Thread.ofVirtual().name("store-warm-up").start(this::retry);
+        if (!attempt(StoreWarmUp::writeAndRead)) {
+            pending.addFirst(StoreWarmUp::writeAndRead);
+        }
+        Thread.ofVirtual().name("store-warm-up").start(this::runPending);
+    }
+
+    private void runPending() {
+        Duration pause = Duration.ZERO;
+        while (!pending.isEmpty() && !closed.await(pause)) {
+            if (attempt(pending.getFirst())) {
+                pending.removeFirst();
+                pause = Duration.ZERO;
+            } else {
+                pause = RETRY_INTERVAL;
+            }
         }
     }
 
-    private void retry() {
-        while (!closed.await(RETRY_INTERVAL) && !attempt()) {
-            log.debug("The warm-up is still pending");
-        }
-    }
-
-    /** Returns false if it must be repeated. */
-    private boolean attempt() {
+    /** Returns false if the task must be repeated. */
+    private boolean attempt(WarmUpTask task) {
         try {
-            return runPendingTasks();
+            return runAndRollBack(task);
         } catch (StoreUnavailableException e) {
             log.debug("The warm-up waits for the store: {}", e.getMessage());
             return false;
         } catch (RuntimeException e) {
-            log.warn("The warm-up failed, so the first change and the first failover will be slower", e);
+            if (!closed.await(Duration.ZERO)) {
+                log.warn("The warm-up failed, so the first change and the first failover will be slower", e);
+            }
+            close();
             return true;
         }
     }
 
     /**
-     * Returns whether all tasks are done.
+     * Returns the task's result.
      *
      * @throws StoreUnavailableException if the store is unavailable
      */
-    synchronized boolean runPendingTasks() {
-        for (WarmUpTask task : List.copyOf(pending)) {
-            if (transactions.runAndRollBack(() -> task.run(newChange()))) {
-                pending.remove(task);
-            }
-        }
-        return pending.isEmpty();
+    boolean runAndRollBack(WarmUpTask task) {
+        return transactions.runAndRollBack(() -> task.run(newChange()));
     }
 
     private StateChange newChange() {
@@ -126,7 +135,7 @@ final class StoreWarmUp implements ApplicationRunner, AutoCloseable {
         closed.stop();
     }
 
-    private static boolean writeAndRead(StateChange change) {
+    static boolean writeAndRead(StateChange change) {
         String id = NAME + "-" + change.revision().value();
         change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, NAME, NAME));
         ZoneId zone = new ZoneId(NAME);

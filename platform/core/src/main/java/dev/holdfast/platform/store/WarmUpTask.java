@@ -1,8 +1,8 @@
 package dev.holdfast.platform.store;
 
 /**
- * Runs code that is rarely needed, but urgent when it is, so that the JVM loads and links it in advance. A service runs
- * each bean of this type once, as soon as it has a store that accepts writes.
+ * Runs code that is rarely needed, but urgent when it is, so that the JVM loads and compiles it in advance. A service runs
+ * each bean of this type several times in the background, as soon as it has a store that accepts writes.
  */
 @FunctionalInterface
 public interface WarmUpTask {
