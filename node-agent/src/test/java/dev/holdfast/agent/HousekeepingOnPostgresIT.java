@@ -44,9 +44,28 @@ class HousekeepingOnPostgresIT {
             a.sql("DO $$ BEGIN RAISE LOG 'it is still written'; END $$");
 
             assertThat(log).content().contains("it is still written").doesNotContain("\0");
+            assertThat(a.api().log(100).lines()).anyMatch(line -> line.endsWith("it is still written"));
             Awaitility.await().atMost(TIMEOUT).until(() -> Files.notExists(replaced));
             assertThat(b.report().retainedDirectories()).isEmpty();
             b.awaitProbe("/replica", 200);
+        }
+    }
+
+    @Test
+    void servesTheFilesOfTheLoggingCollectorAfterACrash() throws Exception {
+        try (AgentUnderTest agent = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir())
+                .with("holdfast.agent.postgres.parameters.logging_collector", "on")
+                .start()) {
+            agent.execute(1, 1, new CommandAction.Create());
+            agent.sql("DO $$ BEGIN RAISE LOG 'before the crash'; END $$");
+            agent.signal("KILL");
+
+            Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(agent.api().log(1000).lines())
+                            .anyMatch(line -> line.endsWith("before the crash")));
+            assertThat(agent.api().log(1).warning()).isEmpty();
+            assertThat(agent.directory.resolve("agent/postgres.log")).content().doesNotContain("before the crash");
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.agent.LogResponse;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
@@ -41,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
@@ -84,6 +86,9 @@ public final class FakeAgent implements AgentApi {
 
     /** Settings that were edited in the configuration files and require a restart. */
     public List<String> editedSettings = List.of();
+
+    /** Returns the server log for a number of lines. */
+    public IntFunction<LogResponse> serverLog = _ -> new LogResponse(List.of(), Optional.empty());
 
     private Map<String, String> parameters = Map.of();
     private String sharedBuffers = "";
@@ -180,6 +185,12 @@ public final class FakeAgent implements AgentApi {
             requireReachable();
             return new ReloadResponse(editedSettings, List.of(), Optional.empty());
         }
+    }
+
+    @Override
+    public LogResponse log(int lines) {
+        requireReachable();
+        return serverLog.apply(lines);
     }
 
     /** Simulates a client write of this many bytes. */

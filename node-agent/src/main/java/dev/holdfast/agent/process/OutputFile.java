@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -76,18 +77,23 @@ public final class OutputFile {
      * @throws IOException if the file is missing or unreadable, or the rotated file is needed and unreadable
      */
     public List<String> lastLines(int maxLines) throws IOException {
-        List<String> lines = readTail(file);
+        List<String> lines = readTail(file, TAIL_SIZE);
         if (lines.size() < maxLines && Files.exists(rotatedFile())) {
-            lines = Stream.concat(readTail(rotatedFile()).stream(), lines.stream())
+            lines = Stream.concat(readTail(rotatedFile(), TAIL_SIZE).stream(), lines.stream())
                     .toList();
         }
         return lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
     }
 
-    private static List<String> readTail(Path file) throws IOException {
-        try (FileChannel output = FileChannel.open(file, StandardOpenOption.READ)) {
+    /**
+     * Returns the lines in the last bytes of a file, oldest first. The first line can lack its beginning.
+     *
+     * @throws IOException if the file is missing, unreadable or a symbolic link
+     */
+    public static List<String> readTail(Path file, long maxBytes) throws IOException {
+        try (FileChannel output = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
             long size = output.size();
-            ByteBuffer end = ByteBuffer.allocate((int) Math.min(TAIL_SIZE, size));
+            ByteBuffer end = ByteBuffer.allocate((int) Math.min(maxBytes, size));
             output.position(size - end.capacity());
             while (end.hasRemaining() && output.read(end) >= 0) {}
             return new String(end.array(), 0, end.position(), StandardCharsets.UTF_8)

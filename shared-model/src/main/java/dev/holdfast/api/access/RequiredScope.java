@@ -26,6 +26,9 @@ public final class RequiredScope {
     private static final Pattern ADMIN_COMMAND_PATHS =
             Pattern.compile("/api/v1/(restores|tokens|clusters/[^/]+/upgrades)(/.*)?", Pattern.DOTALL);
 
+    /** A server log contains SQL statements and data. */
+    private static final Pattern SERVER_LOG_PATH = Pattern.compile("/api/v1/nodes/[^/]+/log");
+
     private RequiredScope() {}
 
     /**
@@ -54,8 +57,9 @@ public final class RequiredScope {
         String path = decode(rawPath);
         if (path.equals(ControlPlaneSnapshots.PATH)
                 || path.equals(RoutingUpdate.PATH)
-                || path.equals(AcceptedToken.PATH)) {
-            // Even for reads, because these contain secrets or their hashes.
+                || path.equals(AcceptedToken.PATH)
+                || SERVER_LOG_PATH.matcher(path).matches()) {
+            // Even for reads, because these contain secrets, their hashes or user data.
             return Optional.of(Scope.ADMIN);
         }
         if (READ_METHODS.contains(method)) {

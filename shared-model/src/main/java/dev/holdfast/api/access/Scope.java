@@ -15,7 +15,7 @@ public enum Scope {
     READ,
     /** Commands that do not change the declared topology: drain, maintenance, restart, probe. */
     OPERATE,
-    /** Declaring and deleting regions, clusters and nodes; overriding safety rules. */
+    /** Declaring and deleting regions, clusters and nodes; overriding safety rules; reading server logs. */
     ADMIN,
     /** Heartbeats of nodes that have a {@code HEARTBEAT} check. */
     HEARTBEAT("PUT /api/v1/nodes/*/heartbeat"),
@@ -58,6 +58,7 @@ public enum Scope {
             "POST /api/v1/agent/commands",
             "POST /api/v1/agent/checks",
             "POST /api/v1/agent/reload",
+            "POST /api/v1/agent/log",
             "GET /api/v1/agent/clock",
             "PUT /api/v1/agent/clock",
             "PUT /api/v1/agent/archive",

@@ -47,4 +47,13 @@ public interface AgentApi {
     /** Reloads the server's configuration files and returns the result. */
     @PostExchange("/reload")
     ReloadResponse reload(@RequestBody ReloadRequest request);
+
+    /**
+     * Returns the end of the server's log, whether or not the server runs. This is a POST, which people cannot send to
+     * an agent. Agents of version 0.1 respond with status 404.
+     *
+     * @param lines from 1 to {@link LogResponse#MAX_LINES}
+     */
+    @PostExchange("/log")
+    LogResponse log(@RequestParam int lines);
 }

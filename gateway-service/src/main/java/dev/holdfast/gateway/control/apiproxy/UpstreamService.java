@@ -31,7 +31,7 @@ public enum UpstreamService {
             "backups",
             "upgrades");
 
-    private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");
+    private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart", "log");
 
     private static final Pattern REPORT_PATH =
             Pattern.compile(API + "((clusters/[^/]+/)?availability|incidents(/.*)?)");

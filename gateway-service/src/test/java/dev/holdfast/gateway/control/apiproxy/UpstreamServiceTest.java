@@ -35,6 +35,7 @@ class UpstreamServiceTest {
         "/api/v1/clusters/db/nodes/db-1/reinitialize, FAILOVER",
         "/api/v1/clusters/db/parameters, FAILOVER",
         "/api/v1/nodes/db-1/restart, FAILOVER",
+        "/api/v1/nodes/db-1/log, FAILOVER",
         "/api/v1/clusters/shop/switchover/cancel, FAILOVER",
         "/api/v1/clusters/shop/spares, FAILOVER",
         "/api/v1/clusters/shop/failover/pause, FAILOVER",

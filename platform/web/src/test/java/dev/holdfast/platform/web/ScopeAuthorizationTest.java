@@ -48,6 +48,7 @@ class ScopeAuthorizationTest {
             "POST /api/v1/agent/commands",
             "POST /api/v1/agent/checks",
             "POST /api/v1/agent/reload",
+            "POST /api/v1/agent/log",
             "GET /api/v1/agent/clock",
             "PUT /api/v1/agent/clock",
             "PUT /api/v1/agent/archive",
@@ -113,6 +114,13 @@ class ScopeAuthorizationTest {
         assertThat(send(Scope.READ, operation).getStatus()).isEqualTo(403);
     }
 
+    @ParameterizedTest
+    @CsvSource({"GET /api/v1/nodes/x/log", "HEAD /api/v1/nodes/x/log", "GET /api/v1/nodes/x/%6Cog"})
+    void onlyAdminsReadServerLogs(String operation) throws Exception {
+        assertThat(send(Scope.OPERATE, operation).getStatus()).isEqualTo(403);
+        assertThat(send(Scope.ADMIN, operation).getStatus()).isEqualTo(200);
+    }
+
     @Test
     void onlyServicesActOnBehalfOfUsers() throws Exception {
         assertThat(send(Scope.SERVICE, "POST /api/v1/clusters/x/switchover").getContentAsString())
@@ -138,7 +146,7 @@ class ScopeAuthorizationTest {
         List<String> withoutAdmin = forPeople.stream()
                 .filter(
                         operation -> !operation.matches(
-                                "POST /api/v1/(restores|tokens|clusters/x/upgrades).*|.* /api/v1/(snapshots/control-plane|routing-feed)"))
+                                "POST /api/v1/(restores|tokens|clusters/x/upgrades).*|.* /api/v1/(snapshots/control-plane|routing-feed|nodes/x/log)"))
                 .toList();
         return switch (scope) {
             case READ ->
