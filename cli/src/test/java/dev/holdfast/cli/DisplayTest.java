@@ -12,6 +12,7 @@ import java.io.Writer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DisplayTest {
@@ -24,8 +25,10 @@ class DisplayTest {
              'regions': [{'id': 'eu', 'zones': ['a', 'b'], 'off': false, 'share': 50, 'nodes': 4, 'takingTraffic': 2}],
              'clusters': [
               {'id': 'db', 'nodes': 3, 'healthy': 2,
-               'primary': {'primary': 'db-1', 'phase': 'STEADY', 'epoch': 4, 'guaranteed': {'required': 1},
-                           'paused': {'by': 'ann', 'reason': 'Upgrade'}, 'durabilityRisks': ['fsync is off']},
+               'primary': {'primary': 'db-1', 'phase': 'STEADY', 'epoch': 4, 'guaranteed': {'required': 1}},
+               'warnings': [{'summary': 'automatic failover was paused by ann: Upgrade',
+                             'remedy': 'Run `holdfast resume db` when the reason no longer applies.'},
+                            {'summary': 'durability is at risk: fsync is off', 'remedy': ''}],
                'members': [
                 {'id': 'db-1', 'role': 'PRIMARY', 'health': 'HEALTHY', 'adminState': 'ENABLED', 'phase': 'SERVING',
                  'takesTraffic': true, 'region': 'eu', 'zone': 'a', 'address': 'h1:5432'},
@@ -33,7 +36,8 @@ class DisplayTest {
                  'phase': 'SERVING', 'takesTraffic': true, 'region': 'eu', 'zone': 'b', 'address': 'h2:5432'},
                 {'id': 'db-3', 'role': 'STANDBY', 'health': 'UNHEALTHY', 'adminState': 'DRAINING', 'phase': 'SERVING',
                  'takesTraffic': false, 'region': 'eu', 'zone': 'b', 'address': 'h3:5432'}]},
-              {'id': 'web', 'nodes': 0, 'healthy': 0, 'down': true, 'members': []}]}""";
+              {'id': 'web', 'nodes': 0, 'healthy': 0, 'members': [],
+               'warnings': [{'summary': 'no node is serving, so its requests fail'}]}]}""";
 
     private static String event(int revision) {
         return "{'revision':" + revision + ",'at':'2026-03-01T12:00:00.123456Z','type':'T','message':'m" + revision
@@ -50,16 +54,17 @@ class DisplayTest {
                             {'node': 'db-3', 'finding': 'db-3 has an unreachable agent', 'remedy': 'Resume it.'}]}""");
         cli.on("GET /availability?limit=1000", """
                 {'items': [{'cluster': 'db', 'availability': 99.89999, 'target': 99.9, 'windowDays': 30,
+                            'from': '2026-01-31T00:00:00Z', 'to': '2026-03-01T12:00:00Z',
                             'errorBudgetRemaining': -0.01, 'unobserved': '61500ms'}]}""");
 
         assertThat(cli.run("status").assertExit(ExitCode.OK).out()).isEqualTo("""
-                Warning: the store is unreachable, so this is the gateway's last known state.
+                Warning: the store is unreachable, so nothing fails over. This is the gateway's last known state.
 
                 REGION   ROUTING   IN-ROTATION   ZONES
                 eu       50%       2/4           a, b
 
                 Cluster db: 2 of 3 nodes healthy, primary db-1, STEADY, epoch 4
-                Availability: 99.899% in 30 days, objective 99.9%, error budget exhausted, unobserved 61s
+                Availability: 99.899% in 30 days, objective 99.9%, error budget exhausted, unobserved 1m1s
                 NODE   ROLE      HEALTH      STATE      TRAFFIC   REGION   ZONE   ADDRESS   LAG                     AGENT
                 db-1   PRIMARY   HEALTHY     ENABLED    yes       eu       a      h1:5432   -                       unknown
                 db-2   STANDBY   DEGRADED    ENABLED    yes       eu       b      h2:5432   50 MiB, not streaming   reachable
@@ -87,6 +92,7 @@ class DisplayTest {
                   {'id': 'web-2', 'health': 'HEALTHY', 'adminState': 'ENABLED', 'phase': 'SYNCHRONIZING'}]}]}""");
 
         assertThat(cli.run("status").assertExit(ExitCode.OK).out())
+                .contains("the gateway is older than this command")
                 .containsPattern("web-1 .* ENABLED")
                 .containsPattern("web-2 .* SYNCHRONIZING");
     }
@@ -146,7 +152,7 @@ class DisplayTest {
 
         Result result = cli.run("get failovers --cluster db --limit 1").assertExit(ExitCode.OK);
 
-        assertThat(result.out()).contains("new", " 61.788s ").doesNotContain("old");
+        assertThat(result.out()).contains("new", " 1m1s ").doesNotContain("old");
         assertThat(result.err()).contains("Showing the first 1 failovers");
     }
 
@@ -199,7 +205,7 @@ class DisplayTest {
 
     @Test
     void describeShowsFailureDomainsAsTable() {
-        cli.on("GET /clusters/db", "{'id': 'db', 'spec': {'type': 'POSTGRESQL'}}")
+        cli.on("GET /clusters/db", "{'id': 'db', 'spec': {'type': 'POSTGRESQL'}, 'status': {'primary': {}}}")
                 .on(
                         "GET /clusters/db/readiness",
                         "{'failureDomains': [{'region': 'eu', 'nodes': ['a'], 'writes': 'BLOCKED'}]}")
@@ -208,6 +214,34 @@ class DisplayTest {
         assertThat(cli.run("describe cluster db").assertExit(ExitCode.OK).out())
                 .containsOnlyOnce("failureDomains:")
                 .containsPattern("eu[ -]+BLOCKED");
+    }
+
+    @Test
+    void describeShowsWhyClusterHasNoPrimary() {
+        cli.on("GET /clusters/db", "{'id': 'db', 'spec': {'type': 'POSTGRESQL'}}")
+                .on("GET /clusters/db/explain", "{'next': ['waiting for the agent of db-3']}")
+                .on("GET /journal?cluster=db&limit=10", "{'items': []}");
+
+        assertThat(cli.run("describe cluster db").assertExit(ExitCode.OK).out())
+                .contains("bootstrap:\n  - waiting for the agent of db-3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250ms, 250ms", "7150ms, 7.15s", "71526ms, 1m11s", "7200001ms, 2h", "273600001ms, 3d4h", "90s, 90s"})
+    void tablesShowReadableDurations(String outage, String shown) {
+        cli.on("GET /failovers/f", "{'id': 'f', 'outage': '" + outage + "'}");
+
+        assertThat(cli.run("get failover f").out()).contains(" " + shown + " ");
+        assertThat(cli.run("get failover f -o json").out()).contains('"' + outage + '"');
+    }
+
+    @Test
+    void statusStatesHowLongNewClusterWasMeasured() {
+        cli.on("GET /status", STATUS).on("GET /availability?limit=1000", """
+                {'items': [{'cluster': 'web', 'availability': 100, 'windowDays': 30, 'unobserved': '0s',
+                            'from': '2026-03-01T11:50:00Z', 'to': '2026-03-01T12:00:00Z'}]}""");
+
+        assertThat(cli.run("status").out()).contains("Availability: 100.000% in the first 10m, unobserved 0s");
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,7 +27,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Lists all current risks, and optionally writes a support bundle. */
@@ -39,9 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
                         + " with 7 if one is critical, or something could not be checked.")
 public final class DoctorCommand implements Callable<Integer> {
 
-    /** Longer than failover-service waits for agents that do not respond. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
+    private static final Duration BUNDLE_TIMEOUT = Duration.ofMinutes(1);
     private static final int BUNDLE_EVENTS = 5000;
     private static final int BUNDLE_HISTORY = 200;
 
@@ -66,10 +62,39 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ApiClient api = session.api();
+        JsonNode diagnosis = api.get(ApiPath.of("diagnosis").with("cluster", clusterId));
+        JsonNode findings = diagnosis.path("items");
+        output.print(
+                session.terminal(),
+                diagnosis,
+                () -> findings.isEmpty()
+                        ? "No risks found."
+                        : findings.valueStream().map(DoctorCommand::render).collect(Collectors.joining("\n")));
+        if (bundle != null) {
+            writeBundle(api, bundle, diagnosis);
+        }
+        boolean healthy = findings.valueStream()
+                .allMatch(finding -> Set.of("WARNING", "NOTE").contains(Json.text(finding, "severity")));
+        return (healthy ? ExitCode.OK : ExitCode.FAILED).value();
+    }
+
+    private static String render(JsonNode finding) {
+        String next = Json.text(finding, "next");
+        String runbook = Json.text(finding, "runbookUrl");
+        return "%-8s  %s: %s"
+                        .formatted(
+                                Json.text(finding, "severity"),
+                                Json.text(finding, "subject"),
+                                Json.text(finding, "summary"))
+                + (next.isEmpty() ? "" : "\n          Next: " + next)
+                + (runbook.isEmpty() ? "" : "\n          Runbook: " + runbook);
+    }
+
+    /** Reads only what the scope {@code read} allows, in which the API masks all secrets. */
+    private void writeBundle(ApiClient api, Path file, JsonNode diagnosis) {
         ObjectNode status = StatusCommand.load(api, clusterId);
+        ObjectNode parts = Json.object().set("doctor", diagnosis).set("status", status);
         Details details = new Details();
-        details.add(status, "risks", () -> api.get(ApiPath.of("risks").with("cluster", clusterId)));
-        Finding.INSTALLATION_DETAILS.forEach(name -> details.add(status, name, () -> api.get(ApiPath.of(name))));
         for (JsonNode cluster : status.path("clusters")) {
             if (cluster.path("primary").has("guaranteed")) {
                 Stream.of("replication", "readiness")
@@ -79,35 +104,7 @@ public final class DoctorCommand implements Callable<Integer> {
                                 () -> api.get(ApiPath.of("clusters", Json.text(cluster, "id"), name))));
             }
         }
-        List<Finding> findings = Finding.allOf(status, details.load(TIMEOUT));
-        ObjectNode document = Json.object();
-        ArrayNode items = document.putArray("items");
-        findings.forEach(finding -> items.addObject()
-                .put("severity", finding.severity().name())
-                .put("subject", finding.subject())
-                .put("summary", finding.summary())
-                .put("next", finding.next()));
-        output.print(
-                session.terminal(),
-                document,
-                () -> findings.isEmpty()
-                        ? "No risks found."
-                        : findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
-        if (bundle != null) {
-            writeBundle(api, bundle, document, status);
-        }
-        boolean healthy =
-                findings.stream().allMatch(finding -> finding.severity().compareTo(Finding.Severity.WARNING) >= 0);
-        return (healthy ? ExitCode.OK : ExitCode.FAILED).value();
-    }
-
-    /** Reads only what the scope {@code read} allows, in which the API masks all secrets. */
-    private void writeBundle(ApiClient api, Path file, JsonNode findings, JsonNode status) {
-        ObjectNode parts = Json.object().set("doctor", findings).set("status", status);
-        Details details = new Details();
-        Finding.INSTALLATION_DETAILS.stream().filter(status::has).forEach(name -> parts.set(name, status.get(name)));
-        Stream.of("processes", "store", "observers", "region-matrix")
-                .filter(name -> !parts.has(name))
+        Stream.of("risks", "processes", "store", "observers", "region-matrix")
                 .forEach(name -> details.add(parts, name, () -> api.get(ApiPath.of(name))));
         Map<String, Integer> lists = new TreeMap<>(Map.of("journal", BUNDLE_EVENTS, "availability", Integer.MAX_VALUE));
         Stream.of(ResourceKind.values())
@@ -117,7 +114,7 @@ public final class DoctorCommand implements Callable<Integer> {
                         kind.plural(), kind.type() == ResourceKind.Type.HISTORY ? BUNDLE_HISTORY : Integer.MAX_VALUE));
         lists.forEach((name, limit) ->
                 details.add(parts, name, () -> parts.arrayNode().addAll(api.list(ApiPath.of(name), limit))));
-        Map<String, CommandException> failures = details.load(TIMEOUT.multipliedBy(4));
+        Map<String, CommandException> failures = details.load(BUNDLE_TIMEOUT);
         ObjectNode errors = parts.putObject("errors");
         failures.forEach((name, failure) -> errors.put(name, failure.getMessage()));
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {

@@ -3,10 +3,13 @@ package dev.holdfast.cli.status;
 import static dev.holdfast.cli.output.Json.text;
 
 import dev.holdfast.cli.output.Column;
+import dev.holdfast.cli.output.Durations;
 import dev.holdfast.cli.output.Table;
 import dev.holdfast.cli.session.Converters;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +27,8 @@ final class StatusReport {
     static String render(JsonNode status) {
         StringJoiner sections = new StringJoiner("\n\n");
         if (!status.path("storeReachable").asBoolean(true)) {
-            sections.add("Warning: the store is unreachable, so this is the gateway's last known state.");
+            sections.add(
+                    "Warning: the store is unreachable, so nothing fails over. This is the gateway's last known state.");
         }
         if (status.hasNonNull("observersSilentSince")) {
             sections.add("Warning: no observer has run since " + text(status, "observersSilentSince")
@@ -34,9 +38,12 @@ final class StatusReport {
             sections.add("Warning: health-service does not respond, so alerts are unknown and the health of nodes may"
                     + " be outdated.");
         }
+        if (status.path("clusters").valueStream().anyMatch(cluster -> !cluster.has("warnings"))) {
+            sections.add("Warning: the gateway is older than this command, so the warnings of clusters are missing.");
+        }
         if (status.hasNonNull("globalPause")) {
-            sections.add("Warning: automatic failover of all clusters "
-                    + ClusterWarning.describePause(status.path("globalPause")));
+            sections.add("Warning: automatic failover of all clusters was paused by " + text(status, "globalPause/by")
+                    + ": " + text(status, "globalPause/reason"));
         }
         sections.add(status.path("regions").isEmpty() ? "No regions are declared." : regions(status.path("regions")));
         for (JsonNode cluster : status.path("clusters")) {
@@ -58,7 +65,10 @@ final class StatusReport {
                     .valueStream()
                     .filter(agent -> agent.hasNonNull("finding"))
                     .forEach(agent -> lines.add("Warning: " + text(agent, "finding") + "\n  " + text(agent, "remedy")));
-            ClusterWarning.allOf(cluster).forEach(warning -> lines.add(warning.toString()));
+            for (JsonNode warning : cluster.path("warnings")) {
+                String remedy = text(warning, "remedy");
+                lines.add("Warning: " + text(warning, "summary") + (remedy.isEmpty() ? "" : "\n  " + remedy));
+            }
             sections.add(lines.toString());
         }
         if (status.has("alerts")) {
@@ -102,7 +112,7 @@ final class StatusReport {
         String achieved = item.hasNonNull("availability")
                 // Rounding up could show a missed target as met.
                 ? BigDecimal.valueOf(item.path("availability").asDouble()).setScale(3, RoundingMode.FLOOR) + "% in "
-                        + text(item, "windowDays") + " days"
+                        + measuredPeriod(item)
                 : "not measured yet";
         return "Availability: " + achieved
                 + (item.hasNonNull("target") ? ", objective " + text(item, "target") + "%" : "")
@@ -110,8 +120,18 @@ final class StatusReport {
                         ? ", " + errorBudget(item.path("errorBudgetRemaining").asDouble())
                         : "")
                 + ", unobserved "
-                + Converters.formatDuration(
-                        Converters.parseDuration(text(item, "unobserved")).truncatedTo(ChronoUnit.SECONDS));
+                + Durations.format(
+                        Converters.parseDuration(item.path("unobserved").asString())
+                                .truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** A window includes the current day, so its measurements are complete once they span all the other days. */
+    private static String measuredPeriod(JsonNode item) {
+        Duration measured = Duration.between(Instant.parse(text(item, "from")), Instant.parse(text(item, "to")));
+        int days = item.path("windowDays").asInt();
+        return measured.toDays() < days - 1
+                ? "the first " + Durations.format(measured.truncatedTo(ChronoUnit.SECONDS))
+                : days + " days";
     }
 
     private static String errorBudget(double percentLeft) {

@@ -4,6 +4,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.control.access.AccessConfiguration;
 import dev.holdfast.gateway.control.access.LoginController;
 import dev.holdfast.gateway.control.apiproxy.ApiProxyConfiguration;
+import dev.holdfast.gateway.control.diagnosis.DiagnosisController;
 import dev.holdfast.gateway.control.openapi.OpenApiController;
 import dev.holdfast.gateway.control.openapi.RunbookController;
 import dev.holdfast.gateway.control.problem.ProblemConfiguration;
@@ -88,6 +89,7 @@ import reactor.netty.resources.LoopResources;
 @Import({
     AccessConfiguration.class,
     ApiProxyConfiguration.class,
+    DiagnosisController.class,
     OpenApiConfiguration.class,
     OpenApiController.class,
     RunbookController.class,

@@ -80,7 +80,7 @@ public class AccessConfiguration {
 
     /** The gateway's own endpoints that limit their responses to the caller's clusters. */
     private static final Pattern CHECKED_PATHS = Pattern.compile(
-            "/api/v1/(caller|status(/stream)?|gateway/(traffic|outcomes|nodes(/[^/]+)?|clusters/[^/]+(/nodes)?))");
+            "/api/v1/(caller|diagnosis|status(/stream)?|gateway/(traffic|outcomes|nodes(/[^/]+)?|clusters/[^/]+(/nodes)?))");
 
     private static final Logger log = LoggerFactory.getLogger(AccessConfiguration.class);
 

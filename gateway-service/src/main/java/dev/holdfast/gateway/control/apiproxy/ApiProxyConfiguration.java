@@ -21,6 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
 
 /** Configures the routes of the API proxy, one per service. They do not change at run time. */
 @Configuration(proxyBeanMethods = false)
@@ -34,6 +35,12 @@ public class ApiProxyConfiguration {
             ControlPlaneShutdownSignal shutdown,
             MeterRegistry meters) {
         return routes(services::addresses, settings, shutdown.signal(), meters);
+    }
+
+    @Bean
+    ControlApiReader controlApiReader(
+            HttpClient client, ServiceDirectory services, ApiProxySettings settings, MeterRegistry meters) {
+        return new ControlApiReader(client, services::addresses, settings, meters);
     }
 
     static RouteLocator routes(

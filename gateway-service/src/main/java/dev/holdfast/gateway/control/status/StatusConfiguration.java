@@ -1,6 +1,5 @@
 package dev.holdfast.gateway.control.status;
 
-import dev.holdfast.api.access.ClusterSelection;
 import dev.holdfast.gateway.balancing.activity.GatewayMeters;
 import dev.holdfast.gateway.balancing.activity.NodeActivity;
 import dev.holdfast.gateway.balancing.distance.RegionLatencyMonitor;
@@ -12,7 +11,6 @@ import dev.holdfast.gateway.settings.LocalitySettings;
 import dev.holdfast.gateway.settings.RoleSettings;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import java.time.Instant;
-import java.util.function.Function;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -25,14 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 public class StatusConfiguration {
 
     @Bean
-    StatusController statusController(
-            RoutingFeedClient feed,
-            RoleSettings role,
-            NodeActivity activity,
-            ClusterForwardingRegistry registry,
-            JsonMapper mapper,
-            ControlPlaneShutdownSignal shutdown) {
-        Function<ClusterSelection, StatusView> status = clusters -> StatusProjection.project(
+    StatusSource statusSource(
+            RoutingFeedClient feed, RoleSettings role, NodeActivity activity, ClusterForwardingRegistry registry) {
+        return clusters -> StatusProjection.project(
                 feed.state(),
                 clusters,
                 role::routesViaRegionalGateways,
@@ -41,6 +34,10 @@ public class StatusConfiguration {
                 activity.tableRevision(),
                 activity::nodeView,
                 registry::isInPanic);
+    }
+
+    @Bean
+    StatusController statusController(StatusSource status, JsonMapper mapper, ControlPlaneShutdownSignal shutdown) {
         return new StatusController(status, source -> new StatusFeed(source, mapper, shutdown.signal()));
     }
 

@@ -35,17 +35,15 @@ final class StatusController {
     /** High enough for all operators, and low enough that abandoned streams are harmless. */
     private static final int MAX_STREAMS = 100;
 
-    private final Function<ClusterSelection, StatusView> status;
+    private final StatusSource status;
     private final Function<Supplier<StatusView>, StatusFeed> newFeed;
     private final StatusFeed sharedFeed;
     private final Semaphore streams = new Semaphore(MAX_STREAMS);
 
-    /** @param status returns the status of the selected clusters */
-    StatusController(
-            Function<ClusterSelection, StatusView> status, Function<Supplier<StatusView>, StatusFeed> newFeed) {
+    StatusController(StatusSource status, Function<Supplier<StatusView>, StatusFeed> newFeed) {
         this.status = status;
         this.newFeed = newFeed;
-        this.sharedFeed = newFeed.apply(() -> status.apply(ClusterSelection.ALL));
+        this.sharedFeed = newFeed.apply(() -> status.statusOf(ClusterSelection.ALL));
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -54,7 +52,7 @@ final class StatusController {
             summary = "Get system status",
             description = "Returns regions, clusters and nodes as this gateway sees them.")
     StatusView status(Authentication caller) {
-        return status.apply(readable(caller));
+        return status.statusOf(readable(caller));
     }
 
     @GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
@@ -77,7 +75,7 @@ final class StatusController {
                     "This gateway allows at most " + MAX_STREAMS + " concurrent status streams. Close one and retry.");
         }
         ClusterSelection clusters = readable(caller);
-        StatusFeed feed = clusters.all() ? sharedFeed : newFeed.apply(() -> status.apply(clusters));
+        StatusFeed feed = clusters.all() ? sharedFeed : newFeed.apply(() -> status.statusOf(clusters));
         return setStreamHeaders(response)
                 .writeAndFlushWith(feed.frames(response.bufferFactory()).takeUntilOther(revocationOf(caller)))
                 .doFinally(end -> streams.release());

@@ -90,7 +90,7 @@ final class StatusProjection {
                     return nodeStatus(node, observersSilentSince, routing, takesTraffic);
                 })
                 .toList();
-        return new ClusterStatus(
+        ClusterStatus status = new ClusterStatus(
                 id,
                 nodes.size(),
                 count(nodes, node -> node.health() == HealthStatus.HEALTHY),
@@ -101,7 +101,9 @@ final class StatusProjection {
                 cluster.status().spares(),
                 lostDependency(state, id),
                 cluster.status().labels(),
-                nodes);
+                nodes,
+                List.of());
+        return status.withWarnings(ClusterWarning.allOf(status));
     }
 
     /** Returns the nearest direct or transitive dependency that is unavailable. */

@@ -90,6 +90,7 @@ public record StatusView(
      *     count as failed checks.
      * @param labels declared labels
      * @param members nodes, sorted by ID
+     * @param warnings risks that follow from the other fields
      */
     @RecordBuilder
     public record ClusterStatus(
@@ -103,11 +104,13 @@ public record StatusView(
             Optional<SparesStatus> spares,
             Optional<ClusterId> lostDependency,
             Map<String, String> labels,
-            List<NodeStatus> members)
+            List<NodeStatus> members,
+            List<ClusterWarning> warnings)
             implements StatusViewClusterStatusBuilder.With {
 
         public ClusterStatus {
             members = List.copyOf(members);
+            warnings = List.copyOf(warnings);
         }
     }
 

@@ -1,11 +1,13 @@
-package dev.holdfast.cli.status;
+package dev.holdfast.gateway.control.diagnosis;
 
-import static dev.holdfast.cli.output.Json.text;
+import static dev.holdfast.gateway.control.diagnosis.Reports.text;
 
+import dev.holdfast.gateway.control.diagnosis.Finding.FindingSeverity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
+import java.util.stream.Collectors;
 
 /** Finds the parts of the installation that the loss of one machine would stop. */
 final class SinglePoints {
@@ -24,21 +26,26 @@ final class SinglePoints {
 
     private SinglePoints() {}
 
-    /** Returns the findings in a status with the details {@code processes} and {@code store}, which may be missing. */
-    static List<Finding> allOf(JsonNode status) {
+    /** An installation on one machine is a trial, so it gets one note instead of a warning for each service. */
+    static List<Finding> allOf(Reports reports) {
+        long allMachines = SERVICES.stream()
+                .flatMap(service -> machinesOf(service, reports).stream())
+                .distinct()
+                .count();
+        if (allMachines == 1) {
+            return List.of(new Finding(
+                    FindingSeverity.NOTE,
+                    "installation",
+                    "Single point of failure: all services run on one machine.",
+                    "For production, install Holdfast on three machines."));
+        }
         List<Finding> findings = new ArrayList<>();
         for (Service service : SERVICES) {
-            long machines = status.at("/processes/processes")
-                    .valueStream()
-                    .filter(process -> text(process, "component").equals(service.component())
-                            && text(process, "state").equals("RUNNING"))
-                    .map(process -> UUID_SUFFIX.matcher(text(process, "id")).replaceFirst(""))
-                    .distinct()
-                    .count();
+            int machines = machinesOf(service, reports).size();
             // A service without any replica has a risk of its own.
             if (machines > 0 && machines < service.machines()) {
                 findings.add(new Finding(
-                        Finding.Severity.WARNING,
+                        FindingSeverity.WARNING,
                         service.component(),
                         "Single point of failure: it runs on %s, and losing %s stops %s."
                                 .formatted(
@@ -48,13 +55,23 @@ final class SinglePoints {
                         "Run it on at least " + service.machines() + " machines."));
             }
         }
-        if (!status.at("/store/managed").asBoolean(true)) {
+        if (!reports.get(Reports.STORE).path("managed").asBoolean(true)) {
             findings.add(new Finding(
-                    Finding.Severity.NOTE,
+                    FindingSeverity.NOTE,
                     "store",
                     "Single point of failure, unless its provider fails it over: nothing fails over while it is down.",
                     "Use a highly available store, or a managed PostgreSQL with a synchronous standby."));
         }
         return findings;
+    }
+
+    private static Set<String> machinesOf(Service service, Reports reports) {
+        return reports.get(Reports.PROCESSES)
+                .path("processes")
+                .valueStream()
+                .filter(process -> text(process, "component").equals(service.component())
+                        && text(process, "state").equals("RUNNING"))
+                .map(process -> UUID_SUFFIX.matcher(text(process, "id")).replaceFirst(""))
+                .collect(Collectors.toSet());
     }
 }
