@@ -4,6 +4,7 @@ import { closeDialog } from "./actions/dialog.js";
 import { isSignedIn, watchCredentials } from "./credentials.js";
 import { clearHistory, sampleTraffic } from "./history.js";
 import { render } from "./libraries.js";
+import { activityPage } from "./pages/activity.js";
 import { alertsPage } from "./pages/alerts.js";
 import { backupsPage } from "./pages/backups.js";
 import { clusterPage } from "./pages/cluster.js";
@@ -14,11 +15,9 @@ import { drPlanPage } from "./pages/dr-plan.js";
 import { drPlansPage } from "./pages/dr-plans.js";
 import { drillPage } from "./pages/drill.js";
 import { failoverPage } from "./pages/failover.js";
-import { failoversPage } from "./pages/failovers.js";
-import { incidentPage, incidentsPage } from "./pages/incidents.js";
-import { journalPage } from "./pages/journal.js";
+import { incidentPage } from "./pages/incident.js";
+import { nodePage } from "./pages/node.js";
 import { operationPage } from "./pages/operation.js";
-import { operationsPage } from "./pages/operations.js";
 import { overviewPage } from "./pages/overview.js";
 import { storePage } from "./pages/store.js";
 import { tokensPage } from "./pages/tokens.js";
@@ -31,24 +30,26 @@ import { closeStatusStream, openStatusStream } from "./status.js";
 import { initTheme } from "./theme.js";
 
 /**
- * `page` renders #/PATH, and `detail` renders #/PATH/ID. Sections with a label appear in the navigation. A global one is
- * hidden from users who may read only some clusters, and a public one needs no token.
+ * `page` renders #/PATH, and `detail` renders #/PATH/ID. The navigation has one entry for each `group`, and a second
+ * row for the sections with a `label`. A global section is hidden from users who may read only some clusters, and a
+ * public one needs no token.
  */
 const SECTIONS = [
-  { path: "", label: "Overview", page: overviewPage },
-  { path: "clusters", label: "Clusters", page: clustersPage, detail: clusterPage },
-  { path: "alerts", label: "Alerts", page: alertsPage },
-  { path: "incidents", label: "Incidents", page: incidentsPage, detail: incidentPage },
-  { path: "failovers", label: "Failovers", page: failoversPage, detail: failoverPage },
-  { path: "deployments", label: "Deployments", page: deploymentsPage, detail: deploymentsPage },
-  { path: "backups", label: "Backups", page: backupsPage, detail: backupsPage },
-  { path: "dr-plans", label: "DR plans", page: drPlansPage, detail: drPlanPage, isGlobal: true },
-  { path: "drills", parent: "dr-plans", detail: drillPage },
-  { path: "operations", label: "Operations", page: operationsPage, detail: operationPage },
-  { path: "store", label: "Store", page: storePage, isGlobal: true },
-  { path: "versions", label: "Versions", page: versionsPage, isGlobal: true },
-  { path: "tokens", label: "Tokens", page: tokensPage, isGlobal: true },
-  { path: "journal", label: "Journal", page: journalPage },
+  { group: "Overview", path: "", page: overviewPage },
+  { group: "Clusters", path: "clusters", label: "All clusters", page: clustersPage, detail: clusterPage },
+  { group: "Clusters", path: "deployments", label: "Deployments", page: deploymentsPage, detail: deploymentsPage },
+  { group: "Clusters", path: "nodes", detail: nodePage },
+  { group: "Activity", path: "activity", page: activityPage },
+  { group: "Activity", path: "incidents", detail: incidentPage },
+  { group: "Activity", path: "failovers", detail: failoverPage },
+  { group: "Activity", path: "operations", detail: operationPage },
+  { group: "Alerts", path: "alerts", page: alertsPage },
+  { group: "Recovery", path: "backups", label: "Backups", page: backupsPage, detail: backupsPage },
+  { group: "Recovery", path: "dr-plans", label: "DR plans", page: drPlansPage, detail: drPlanPage, isGlobal: true },
+  { group: "Recovery", path: "drills", detail: drillPage },
+  { group: "System", path: "store", label: "Store", page: storePage, isGlobal: true },
+  { group: "System", path: "versions", label: "Versions", page: versionsPage, isGlobal: true },
+  { group: "System", path: "tokens", label: "Tokens", page: tokensPage, isGlobal: true },
   ...["runbooks", "getting-started", "guides", "concepts", "reference"].map((path) => ({
     path,
     detail: documentPage,

@@ -3,26 +3,24 @@
 import { request } from "./api.js";
 import { requestRender } from "./rendering.js";
 
-/** Limits the polling that state changes cause. */
-const MIN_INTERVAL_MS = 2000;
-
 const queries = new Map();
 
 /**
  * Returns `{ data, error, receivedAt }` for a GET request, and sends the request if it is due. After an error, `data`
  * is the last successful response. Call this while rendering.
  *
+ * @param minIntervalMs the interval after the state has changed
  * @param version discards the data when it changes
  * @param onData called with each successful response
  */
-export function query(path, { intervalMs = 5000, version = "", onData } = {}) {
+export function query(path, { intervalMs = 5000, minIntervalMs = 2000, version = "", onData } = {}) {
   const key = `${path} ${version}`;
   if (!queries.has(key)) {
     queries.set(key, { sentAt: -Infinity, abort: new AbortController() });
   }
   const entry = queries.get(key);
   entry.used = true;
-  const interval = entry.outdated ? Math.min(intervalMs, MIN_INTERVAL_MS) : intervalMs;
+  const interval = entry.outdated ? Math.min(intervalMs, minIntervalMs) : intervalMs;
   if (!entry.inFlight && performance.now() - entry.sentAt >= interval) {
     load(entry, path, onData);
   }

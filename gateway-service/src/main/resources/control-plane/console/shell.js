@@ -4,11 +4,12 @@ import { actionDialog } from "./actions/dialog.js";
 import { describeCaller, hasScope } from "./caller.js";
 import { alertCount } from "./components/alerts.js";
 import { systemNotices } from "./components/notices.js";
+import { riskCount } from "./components/risks.js";
 import { badge, heading, note, notice, spinner } from "./components/widgets.js";
 import { isSignedIn, signInPage, signOut } from "./credentials.js";
 import { html, keyed, nothing } from "./libraries.js";
 import { href } from "./router.js";
-import { stream } from "./status.js";
+import { isStale, stream } from "./status.js";
 import { themeSelector } from "./theme.js";
 
 /** @param error the exception that rendering the page has thrown, if any */
@@ -23,7 +24,7 @@ export function shell(sections, route, error) {
           Holdfast
         </span>
         <span id="connection" class="me-auto" role="status">${connectionState()}</span>
-        <div class="d-flex align-items-center gap-3">
+        <div class="d-flex flex-wrap align-items-center column-gap-3 row-gap-1">
           ${isSignedIn() ? note(describeCaller()) : nothing}
           <a href="/swagger-ui.html">API</a>
           ${themeSelector()}
@@ -56,22 +57,39 @@ function connectionState() {
   if (stream.failures > 0) {
     return badge("Reconnecting", "warning");
   }
-  return stream.status ? badge("Live", "success") : badge("Connecting");
+  if (!stream.status) {
+    return badge("Connecting");
+  }
+  return isStale() ? badge("Outdated", "danger") : badge("Live", "success");
 }
 
+const COUNTS = { Overview: riskCount, Alerts: alertCount };
+
 function navigation(sections, current) {
-  const link = ({ path, label }) => {
-    const active = path === (current?.parent ?? current?.path);
-    return html`
-      <a class="nav-link ${active ? "active" : ""}" aria-current=${active ? "page" : nothing} href=${href(path)}>
-        ${label} ${path === "alerts" ? alertCount() : nothing}
-      </a>
-    `;
-  };
-  const shown = sections.filter(({ label, isGlobal }) => label && (!isGlobal || hasScope("READ")));
+  const shown = sections.filter(({ page, isGlobal }) => page && (!isGlobal || hasScope("READ")));
+  const groups = Map.groupBy(shown, ({ group }) => group);
+  const link = (path, text, active) => html`
+    <a class="nav-link ${active ? "active" : ""}" aria-current=${active ? "page" : nothing} href=${href(path)}>
+      ${text}
+    </a>
+  `;
+  const siblings = groups.get(current?.group) ?? [];
   return html`
     <nav class="container-xxl" aria-label="Pages">
-      <div class="nav nav-underline row-gap-0">${shown.map(link)}</div>
+      <div class="nav nav-underline row-gap-0">
+        ${[...groups].map(([group, [{ path }]]) =>
+          link(path, html`${group} ${COUNTS[group]?.()}`, group === current?.group),
+        )}
+      </div>
+      ${
+        siblings.length > 1
+          ? html`
+              <div class="nav nav-pills py-2">
+                ${siblings.map(({ path, label }) => link(path, label, path === current.path))}
+              </div>
+            `
+          : nothing
+      }
     </nav>
   `;
 }
@@ -95,9 +113,6 @@ function content(section, route, error) {
   }
   return html`
     <div id="notices" role="status">${systemNotices()}</div>
-    ${keyed(route.path, page({ ...route, status: stream.status }))}
-    <p class="small text-body-secondary mb-0">
-      Status as seen by this gateway, at routing table revision ${stream.status.tableRevision}.
-    </p>
+    <div class=${isStale() ? "stale" : ""}>${keyed(route.path, page({ ...route, status: stream.status }))}</div>
   `;
 }

@@ -15,6 +15,9 @@ export const stream = { status: null, receivedAt: null, failures: 0 };
 let connection = null;
 let retryTimer = null;
 
+/** Returns whether the status is only the last known one. */
+export const isStale = () => stream.failures > 1 || stream.status?.storeReachable === false;
+
 export function openStatusStream() {
   disconnect();
   const current = new AbortController();

@@ -1,81 +1,16 @@
-// Summaries of what is running and what has happened, for the overview.
+// The work that is in progress, for the overview.
 
 import { deploymentActions } from "../actions/deployments.js";
 import { actionButtons } from "../actions/dialog.js";
 import { evacuationActions } from "../actions/regions.js";
 import { hasScope } from "../caller.js";
-import { formatDuration, label } from "../format.js";
+import { label } from "../format.js";
 import { html, nothing } from "../libraries.js";
 import { query } from "../queries.js";
-import { failoverTitle } from "./failovers.js";
 import { operationTitle } from "./operations.js";
-import { activityList, ago, card, empty, link, loaded, note, progressBar, stateBadge } from "./widgets.js";
+import { activityList, ago, card, link, note, progressBar, stateBadge } from "./widgets.js";
 
-const ENTRIES_SHOWN = 6;
-const HISTORY = { intervalMs: 15000 };
 const PROGRESS = { intervalMs: 3000 };
-
-/** Details of an incident, an operation or an alert, which its own page and the journal show. */
-const DETAIL_EVENTS = new Set([
-  "OPERATION_STARTED",
-  "OPERATION_STEP_STARTED",
-  "OPERATION_STEP_COMPLETED",
-  "REPLICATION_CHANGED",
-  "HOLDS_CHANGED",
-  "READINESS_CHANGED",
-  "CONSISTENCY_CHECKED",
-  "FORMER_PRIMARY_REJOINED",
-  "HOOK_CALLED",
-  "ENDPOINTS_PUBLISHED",
-  "INSTANCES_CHANGED",
-  "DEPLOYMENT_CHANGED",
-  "EVACUATION_CHANGED",
-  "NODE_SYNCHRONIZED",
-  "BACKUP_VERIFIED",
-  "ALERT_FIRED",
-]);
-
-/** Lists recent events, with all events of a failover or an operation as one entry. */
-export function recentActivityCard() {
-  const reports = query("/failovers?limit=20", HISTORY).data?.items ?? [];
-  const operations = query("/operations?limit=20", HISTORY).data?.items ?? [];
-  // A change that an operation has requested from another service names the operation only in its reason.
-  const isPartOf = ({ evidence }, { id }) => evidence?.operation === id || String(evidence?.reason).includes(id);
-  const summarize = (event) =>
-    reports.find((report) => report.revisions.includes(event.revision)) ??
-    operations.find((operation) => isPartOf(event, operation)) ??
-    event;
-  const body = loaded(query("/journal?limit=200", HISTORY), ({ items }) => {
-    const entries = new Set(items.filter((event) => !DETAIL_EVENTS.has(event.type)).map(summarize));
-    const shown = [...entries].slice(0, ENTRIES_SHOWN);
-    return shown.length === 0
-      ? empty("No events yet.")
-      : activityList(shown, (entry) => entry.id ?? entry.revision, activityEntry);
-  });
-  return card("Recent activity", body, link("journal", "", "Full journal"));
-}
-
-function activityEntry(entry) {
-  if (entry.revisions) {
-    return incidentEntry(entry);
-  }
-  return entry.steps ? operationEntry(entry) : eventEntry(entry);
-}
-
-function incidentEntry(report) {
-  const outage = report.outage ? ` · write outage ${formatDuration(report.outage)}` : "";
-  return html`
-    ${link("failovers", report.id, failoverTitle(report))} ${stateBadge(report.state)}
-    ${note(html`${ago(report.startedAt)} · ${report.cluster}${outage}`)}
-  `;
-}
-
-function eventEntry(event) {
-  return html`
-    <div class="clamped">${event.message}</div>
-    ${note(html`${ago(event.at)} · ${event.actor}`)}
-  `;
-}
 
 export const evacuationsQuery = () => (hasScope("READ") ? query("/evacuations?limit=100", PROGRESS) : {});
 
@@ -150,7 +85,7 @@ function operationEntry(operation) {
     <div class="mb-1">
       ${link("operations", operation.id, operationTitle(operation))} ${stateBadge(operation.state)}
     </div>
-    ${operation.endedAt ? nothing : progressBar(operationTitle(operation), operation.progressPercent)}
+    ${progressBar(operationTitle(operation), operation.progressPercent)}
     ${note(html`${ago(operation.startedAt)} · ${operation.startedBy}`)}
   `;
 }

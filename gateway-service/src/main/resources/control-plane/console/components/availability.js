@@ -1,9 +1,9 @@
-import { formatDuration, formatNumber, parseDuration } from "../format.js";
+import { formatDuration, formatNumber, formatSeconds, parseDuration } from "../format.js";
 import { html, nothing } from "../libraries.js";
 import { query } from "../queries.js";
 import { href } from "../router.js";
 import { lineChart } from "./chart.js";
-import { ago, badge, card, facts, link, loaded, note, stateBadge, table } from "./widgets.js";
+import { badge, card, facts, link, loaded, note, table } from "./widgets.js";
 
 const POLLING = { intervalMs: 15000 };
 const DAY_MS = 86400000;
@@ -23,7 +23,14 @@ function achieved({ availability, target }) {
   return target === undefined ? text : badge(text, availability >= target ? "success" : "danger");
 }
 
-const objective = ({ target, windowDays }) => `${target === undefined ? "None" : `${target}%`}, ${windowDays} days`;
+const objective = ({ target, windowDays }) => (target === undefined ? "None" : `${target}% in ${windowDays} days`);
+
+/** Says how much time the figure covers, which is less than the window for a new cluster. */
+function coverage({ days, unobserved }) {
+  const measured = days.reduce((sum, { observed = "0s" }) => sum + parseDuration(observed), 0);
+  const gaps = parseDuration(unobserved) >= 1 ? `, ${formatDuration(unobserved)} unobserved` : "";
+  return note(`${formatSeconds(Math.floor(measured))} measured${gaps}`);
+}
 
 const budget = ({ errorBudgetRemaining }) => {
   if (errorBudgetRemaining === undefined) return "–";
@@ -51,7 +58,7 @@ function dailyStrip({ days, windowDays, to, target = DEFAULT_TARGET }) {
 export function availabilityCard() {
   const columns = {
     Cluster: ({ cluster }) => link("clusters", cluster),
-    Achieved: (item) => html`${achieved(item)}${note(`${formatDuration(item.unobserved)} unobserved`)}`,
+    Achieved: (item) => html`${achieved(item)}${coverage(item)}`,
     Objective: objective,
     "Budget left": budget,
     "By day": dailyStrip,
@@ -64,36 +71,42 @@ export function availabilityCard() {
       ${items.length > shown.length ? note(`The ${shown.length} clusters with the least budget left.`) : nothing}
     `;
   });
-  return card("Availability", body, link("incidents", "", "Incidents"));
+  return card("Availability", body, html`<a href=${href("activity", "", { kind: "incidents" })}>Incidents</a>`);
 }
 
-/** Shows a cluster's figures, its last six hours and its latest incidents. */
+const clusterAvailability = (id) => query(`/clusters/${id}/availability`, POLLING);
+
 export function clusterAvailabilityCard(id) {
-  const body = loaded(query(`/clusters/${id}/availability`, POLLING), (item) => {
-    const isHttp = item.indicator === "REQUESTS";
-    const chart = (title, name, format, minimumRange) =>
-      lineChart(title, { samples: samplesOf(item), series: [name], format, minimumRange, maxAge: 150 });
-    return html`
+  const body = loaded(
+    clusterAvailability(id),
+    (item) => html`
       ${facts({
-        Achieved: achieved(item),
+        Achieved: html`${achieved(item)}${coverage(item)}`,
         Objective: objective(item),
         "Budget left": budget(item),
-        Unobserved: formatDuration(item.unobserved),
       })}
-      <div class="my-3">${dailyStrip(item)}</div>
+      ${dailyStrip(item)}
+    `,
+  );
+  return card("Availability", body);
+}
+
+/** Draws the last six hours of a cluster. */
+export function historyCharts(id) {
+  return loaded(clusterAvailability(id), (item) => {
+    const isHttp = item.indicator === "REQUESTS";
+    const chart = (title, name, format) =>
+      lineChart(title, { samples: samplesOf(item), series: [name], format, minimumRange: 1, maxAge: 150 });
+    return html`
       <div class="row">
-        ${isHttp ? chart("Client requests per second", "rate", formatNumber, 1) : nothing}
-        ${chart(isHttp ? "Bad requests" : "Time without writes", "bad", (percent) => `${formatNumber(percent)}%`, 1)}
+        ${isHttp ? chart("Client requests per second", "rate", formatNumber) : nothing}
+        ${chart(isHttp ? "Failed requests" : "Time without writes", "bad", (percent) => `${formatNumber(percent)}%`)}
       </div>
-      ${note(`The last six hours by the minute${isHttp ? ", on all gateways" : ""}. Gaps were not observed.`)}
+      <div class="mb-3">
+        ${note(`The last six hours by the minute${isHttp ? ", on all gateways" : ""}. Gaps were not observed.`)}
+      </div>
     `;
   });
-  const incidents = query(`/incidents?cluster=${id}&limit=3`, POLLING).data?.items ?? [];
-  return card(
-    "Availability",
-    html`${body}${incidents.length > 0 ? incidentTable(incidents) : nothing}`,
-    html`<a href=${href("incidents", "", { cluster: id })}>All incidents</a>`,
-  );
 }
 
 const samplesByResponse = new WeakMap();
@@ -117,14 +130,3 @@ function samplesOf(item) {
 }
 
 export const formatOutage = ({ outage, uncertainty }) => `${formatDuration(outage)} ± ${formatDuration(uncertainty)}`;
-
-export function incidentTable(incidents) {
-  const columns = {
-    Incident: ({ id }) => link("incidents", id),
-    State: ({ state }) => stateBadge(state),
-    Started: ({ startedAt }) => ago(startedAt),
-    Outage: (incident) => html`<span class="text-nowrap">${formatOutage(incident)}</span>`,
-    Cause: ({ cause }) => cause,
-  };
-  return table("Incidents", incidents, columns, { whenEmpty: "No outage is recorded." });
-}

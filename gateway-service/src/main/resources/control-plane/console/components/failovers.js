@@ -1,27 +1,12 @@
-import { formatDuration, formatSeconds, label, parseDuration, secondsBetween } from "../format.js";
+import { formatSeconds, label, parseDuration, secondsBetween } from "../format.js";
 import { html } from "../libraries.js";
 import { inPlaceOf } from "./notices.js";
-import { ago, link, stateBadge, table } from "./widgets.js";
 
 export function failoverTitle({ kind, formerPrimary, primary }) {
   if (kind === "SPARE_ACTIVATION") {
     return `Spare${primary ? ` ${primary}` : ""}${inPlaceOf(formerPrimary)}`;
   }
   return `${label(kind)} from ${formerPrimary}${primary ? ` to ${primary}` : ""}`;
-}
-
-export function failoverTable(reports) {
-  const columns = {
-    Failover: (report) => link("failovers", report.id, failoverTitle(report)),
-    Cluster: (report) => link("clusters", report.cluster),
-    State: (report) => stateBadge(report.state),
-    Started: (report) => ago(report.startedAt),
-    "Write outage": (report) => (report.outage ? formatDuration(report.outage) : "–"),
-    "Data loss": (report) => report.dataLossSummary ?? "–",
-  };
-  return table("Failovers", reports, columns, {
-    whenEmpty: "No failover, switchover or spare activation is recorded.",
-  });
 }
 
 const phaseSeconds = (phase) => (phase.duration ? parseDuration(phase.duration) : secondsBetween(phase.startedAt));

@@ -4,7 +4,7 @@ import { formatBytes, formatNumber, label } from "../format.js";
 import { isGlobalGateway } from "../history.js";
 import { html, nothing } from "../libraries.js";
 import { explainNodeState, groupByState, NODE_STATES, nodeState } from "./node-state.js";
-import { ago, badge, card, filterSelect, note, paginated, searchBox, table } from "./widgets.js";
+import { ago, badge, card, filterSelect, link, note, paginated, searchBox, table } from "./widgets.js";
 
 /** Up to this many nodes stay sorted by ID, so that rows do not move. In a longer list, problems come first. */
 const SHORT_LIST = 20;
@@ -28,14 +28,14 @@ export function nodesCard(cluster, parameters, replication) {
     .filter((node) => !parameters.state || nodeState(node) === parameters.state)
     .filter((node) => `${node.id} ${node.region}/${node.zone} ${node.address}`.includes(search));
   const columns = {
-    Node: (node) => node.id,
+    Node: (node) => link("nodes", node.id),
     State: (node) => html`${nodeStateBadge(nodeState(node))}${note(explainNodeState(node))}`,
     Role: (node) => (node.role === "PRIMARY" ? badge("Primary", "primary") : label(node.role)),
     ...(replication && {
       Lag: (node) => lag(node, replication.standbys),
       Agent: (node) => agentState(replication.agents.find((agent) => agent.node === node.id)),
     }),
-    "Verdict changed": (node) => (node.since ? ago(node.since) : "No verdict yet"),
+    "Health changed": (node) => (node.since ? ago(node.since) : "Not checked yet"),
     Location: (node) => html`
       ${node.region}/${node.zone}${note(node.address + (node.weight === 1 ? "" : `, weight ${node.weight}`))}
     `,

@@ -22,9 +22,9 @@ export function systemNotices() {
       notice("warning", `This gateway is unreachable. Showing the status as of ${formatTime(receivedAt)}.`),
     !status.storeReachable &&
       notice(
-        "warning",
-        `The state store or the control services are unreachable. Routing continues with the last known state,
-          which is shown here.`,
+        "danger",
+        `The store or the control services are unreachable, so nothing fails over. Traffic continues with the last
+          known state, which is shown here.`,
       ),
     status.observersSilentSince &&
       notice(

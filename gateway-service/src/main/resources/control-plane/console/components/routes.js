@@ -1,9 +1,6 @@
 import { html, nothing } from "../libraries.js";
-import { query } from "../queries.js";
+import { declaration } from "./declaration.js";
 import { card, empty, loaded, table } from "./widgets.js";
-
-/** The response also lists every node, and a change of the state reloads it in any case. */
-const INTERVAL_MS = 60_000;
 
 const OPTIONS = ["order", "rateLimit", "retries", "streamIdleTimeout", "cors", "allowHttp", "response", "fallback"];
 
@@ -16,7 +13,7 @@ const COLUMNS = {
 
 /** Lists the declared routes of a cluster. */
 export function routesCard(cluster) {
-  const body = loaded(query(`/clusters/${cluster}`, { intervalMs: INTERVAL_MS }), ({ spec: { routes } }) =>
+  const body = loaded(declaration(cluster), ({ spec: { routes } }) =>
     routes.length === 0
       ? empty("None. Gateways route no HTTP requests to this cluster.")
       : table("Routes", routes, COLUMNS, { key: (route) => routes.indexOf(route) }),

@@ -185,7 +185,7 @@ function drawBox(cluster, { x, y, width, state, text, detail = "", filter, node 
   const detailFits = (text.length + detail.length) * CHARACTER_WIDTH <= textWidth;
   return svg`
     <a class="box ${tone} ${node?.role === "PRIMARY" ? "leader" : ""}"
-      href=${href("clusters", cluster.id, filter)} aria-label=${name}>
+      href=${node ? href("nodes", node.id) : href("clusters", cluster.id, filter)} aria-label=${name}>
       <title>${name}</title>
       <rect x=${x} y=${y} width=${width} height=${BOX_HEIGHT} rx="6"/>
       <text x=${x + 8} y=${middle}>${symbol} ${truncate(text, textWidth)}</text>

@@ -64,6 +64,12 @@ export function link(section, id, text = id) {
   return html`<a href=${href(section, id)}>${text}</a>`;
 }
 
+/** Links to the runbook on this gateway, which serves it even if the external URL in an alert is not configured. */
+export const runbookLink = (url) => link("runbooks", url.split("/").at(-1).replace(".md", ""), "Runbook");
+
+/** Formats the parts between backticks as code. */
+export const withCode = (text) => text.split("`").map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));
+
 export const note = (content) => (content ? html`<div class="small text-body-secondary">${content}</div>` : nothing);
 
 export const empty = (content) => html`
@@ -153,7 +159,7 @@ export function loaded({ data, error, receivedAt }, view) {
   }
   const warning =
     error && notice("warning", `Showing data as of ${formatTime(receivedAt)}. Could not reload: ${error.message}`);
-  return html`${warning}${view(data)}`;
+  return html`${warning}<div class=${error ? "stale" : ""}>${view(data)}</div>`;
 }
 
 /**

@@ -12,18 +12,15 @@ import {
   loaded,
   loadedPage,
   note,
+  runbookLink,
   stateBadge,
   table,
 } from "../components/widgets.js";
 import { formatDuration, formatTime, label } from "../format.js";
 import { html, nothing } from "../libraries.js";
 import { query } from "../queries.js";
-import { queryString } from "../router.js";
+import { href, queryString } from "../router.js";
 
-const STATES = [
-  ["", "Firing"],
-  ["RESOLVED", "Resolved"],
-];
 const SEVERITIES = [
   ["", "All severities"],
   ["CRITICAL", "Critical"],
@@ -31,26 +28,24 @@ const SEVERITIES = [
 ];
 
 /** The sections that show the resources in an alert's labels. */
-const LABEL_SECTIONS = { cluster: "clusters", plan: "dr-plans" };
+const LABEL_SECTIONS = { cluster: "clusters", node: "nodes", plan: "dr-plans" };
 
 export function alertsPage({ parameters }) {
-  const { state, severity, after } = parameters;
-  const resolved = state === "RESOLVED";
-  const alerts = query(`/alerts${queryString({ state, severity, limit: 50, after })}`);
-  const list = loadedPage(alerts, parameters, (items) => alertTable(items, resolved));
-  const filters = [
-    filterSelect("State", "state", parameters, STATES),
-    filterSelect("Severity", "severity", parameters, SEVERITIES),
-  ];
+  const { severity, after } = parameters;
+  const list = loadedPage(query(`/alerts${queryString({ severity, limit: 50, after })}`), parameters, alertTable);
+  const filters = html`
+    <a href=${href("activity", "", { kind: "alerts" })}>Resolved alerts</a>
+    ${filterSelect("Severity", "severity", parameters, SEVERITIES)}
+  `;
   return html`
     ${heading("Alerts")}
-    ${card(resolved ? "Resolved alerts" : "Firing alerts", list, filters)}
+    ${card("Firing alerts", list, filters)}
     ${card("Silences", loaded(query("/silences"), silenceTable))}
     ${hasScope("READ") ? card("Receivers", loaded(query("/receivers"), receiverTable)) : nothing}
   `;
 }
 
-function alertTable(alerts, resolved) {
+function alertTable(alerts) {
   const actions = (alert) => html`<div class="d-flex flex-wrap gap-2">${actionButtons(alertActions(alert))}</div>`;
   const columns = {
     Alert: (alert) => html`<span class="text-lg-nowrap">${label(alert.rule)}</span>`,
@@ -58,7 +53,7 @@ function alertTable(alerts, resolved) {
       html`${stateBadge(alert.severity)} ${alert.silencedBy.length > 0 ? badge("Silenced") : nothing}`,
     Summary: summary,
     Started: (alert) => ago(alert.startedAt),
-    ...(resolved ? { Resolved: (alert) => ago(alert.resolvedAt) } : { Actions: actions }),
+    Actions: actions,
   };
   return table("Alerts", alerts, columns, { whenEmpty: "No alert matches." });
 }
@@ -66,12 +61,10 @@ function alertTable(alerts, resolved) {
 function summary({ summary: text, labels, runbookUrl, nextCommand, acknowledgement }) {
   const resource = ([name, value]) =>
     html`${name} ${LABEL_SECTIONS[name] ? link(LABEL_SECTIONS[name], value) : value} · `;
-  // This gateway serves the runbooks, even if the external URL in the alert is not configured.
-  const runbook = link("runbooks", runbookUrl.split("/").at(-1).replace(".md", ""), "Runbook");
   const { by, at, comment } = acknowledgement ?? {};
   return html`
     ${text}
-    ${note(html`${Object.entries(labels).map(resource)}${runbook} · <code>${nextCommand}</code>`)}
+    ${note(html`${Object.entries(labels).map(resource)}${runbookLink(runbookUrl)} · <code>${nextCommand}</code>`)}
     ${note(acknowledgement && html`Acknowledged by ${by} ${ago(at)}${comment && `: ${comment}`}`)}
   `;
 }

@@ -51,6 +51,22 @@ export function backupsPage({ id, status, parameters }) {
   `;
 }
 
+/** Summarizes the backups for the page of their cluster. */
+export function backupsCard(cluster) {
+  const result = query(`/clusters/${cluster}/backups`, { intervalMs: 30000, minIntervalMs: 10000 });
+  if (result.error?.code === "backups-not-configured") {
+    return card("Backups", notice("warning", result.error.message));
+  }
+  const summary = (status) => {
+    const latest = status.backups.at(-1);
+    return html`
+      ${repository(status, { "Last backup": latest ? ago(latest.completedAt) : badge("None", "warning") })}
+      ${ifListed(status, recoveryWindows)}
+    `;
+  };
+  return card("Backups", loaded(result, summary), link("backups", cluster, "Back up or restore"));
+}
+
 /** Names the newest period of clock skew, if it reaches into a window. */
 function clockSkewNotice({ clockSkews = [], windows }) {
   const skew = clockSkews.at(-1);
@@ -99,10 +115,11 @@ function secondRepository(cluster, status) {
   `;
 }
 
-function repository({ repository: location, archiving, pendingSegments, lastVerification, listedAt }) {
+function repository({ repository: location, archiving, pendingSegments, lastVerification, listedAt }, firstFacts = {}) {
   const pending =
     pendingSegments === undefined ? "The primary is unreachable" : `${plural(pendingSegments, "segment")} pending`;
   return facts({
+    ...firstFacts,
     "WAL archiving": html`${archiving ? badge("Working", "success") : badge("Not working", "danger")}${note(pending)}`,
     "Last verification": lastVerification ? verification(lastVerification) : badge("Never", "warning"),
     Listed: listedAt ? ago(listedAt) : badge("Unknown", "warning"),

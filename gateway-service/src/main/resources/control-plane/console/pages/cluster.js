@@ -1,32 +1,25 @@
 import { actionButtons } from "../actions/dialog.js";
 import { primaryActions } from "../actions/failovers.js";
 import { startUpgrade } from "../actions/upgrades.js";
-import { clusterAvailabilityCard } from "../components/availability.js";
+import { clusterAvailabilityCard, historyCharts } from "../components/availability.js";
 import { lineChart } from "../components/chart.js";
-import { failoverTable, phaseBar } from "../components/failovers.js";
+import { connectCard, declarationCard } from "../components/declaration.js";
 import { nodesCard } from "../components/node-table.js";
 import { primaryNotices, spareNotices } from "../components/notices.js";
+import { risksOfCard } from "../components/risks.js";
 import { routesCard } from "../components/routes.js";
-import {
-  card,
-  empty,
-  heading,
-  link,
-  loaded,
-  note,
-  notice,
-  spinner,
-  stateBadge,
-  table,
-} from "../components/widgets.js";
+import { mergedTimeline } from "../components/timeline.js";
+import { badge, card, heading, note, notice, spinner, stateBadge, table } from "../components/widgets.js";
 import { formatBytes, formatNumber, formatSeconds, plural } from "../format.js";
 import { recordSample, SAMPLE_INTERVAL_MS, samples } from "../history.js";
 import { html, nothing } from "../libraries.js";
 import { query } from "../queries.js";
 import { href } from "../router.js";
+import { backupsCard } from "./backups.js";
 
 /** Readiness conditions that the primary's own notices already show. */
 const SHOWN_AS_NOTICES = ["PAUSED", "DURABILITY_WEAKENED"];
+const ENTRIES_SHOWN = 5;
 const POWERS_OF_TWO = Array.from({ length: 50 }, (_, exponent) => 2 ** exponent);
 
 export function clusterPage({ id, status, parameters }) {
@@ -39,21 +32,20 @@ export function clusterPage({ id, status, parameters }) {
   const upgrade = isPostgres && startUpgrade(cluster, status.clusters);
   const counts = `${formatNumber(cluster.takingTraffic)} of ${plural(cluster.nodes, "node")}
     receiving traffic, ${formatNumber(cluster.healthy)} healthy`;
-  const links = html`
-    ${isPostgres ? link("backups", id, "Backups") : nothing}
-    <a href=${href("journal", "", { cluster: id })}>Events</a>
-  `;
+  const labels = Object.entries(cluster.labels ?? {}).map((pair) => badge(pair.join("=")));
+  const allActivity = html`<a href=${href("activity", "", { cluster: id })}>All activity</a>`;
   return html`
-    ${heading(`Cluster ${id}`, { state: note(counts), actions: links })}
+    ${heading(`Cluster ${id}`, { state: note(counts), actions: labels })}
+    ${risksOfCard(new Set([`cluster ${id}`, ...cluster.members.map((node) => `node ${node.id}`)]))}
     ${spares && spareNotices(spares)}
     ${primary && card("Primary", primarySummary(cluster), actionButtons([...primaryActions(cluster), upgrade]))}
-    ${isPostgres ? nothing : card("Traffic", trafficCharts(id))}
+    ${isPostgres ? connectCard(cluster) : nothing}
     ${nodesCard(cluster, parameters, isPostgres ? replication(cluster) : undefined)}
-    ${clusterAvailabilityCard(id)}
-    ${isPostgres ? nothing : routesCard(id)}
     ${isPostgres && primary.phase === "STEADY" ? failureDomains(cluster) : nothing}
-    ${isPostgres ? card("Replication and connections", databaseCharts(cluster)) : nothing}
-    ${primary || spares ? recentFailovers(cluster) : nothing}
+    ${isPostgres ? backupsCard(id) : routesCard(id)}
+    ${card("Traffic", html`${historyCharts(id)}${isPostgres ? databaseCharts(cluster) : trafficCharts(id)}`)}
+    ${clusterAvailabilityCard(id)} ${card("Recent activity", mergedTimeline(id, ENTRIES_SHOWN), allActivity)}
+    ${declarationCard(id)}
   `;
 }
 
@@ -109,7 +101,7 @@ function failureDomains({ id, primary }) {
     Store: (loss) => stateBadge(loss.store),
     Outcome: (loss) => loss.summary,
   };
-  return card("Failure domains", table("Failure domains", data.failureDomains, columns, { key: name }));
+  return card("If a zone or region is lost", table("Failure domains", data.failureDomains, columns, { key: name }));
 }
 
 function replication({ id, primary }) {
@@ -154,17 +146,4 @@ function databaseCharts({ id, members }) {
     <div class="row">${lineChart("Replication lag", lag)}${lineChart("Connections", connections)}</div>
     ${note("WAL that each standby has not flushed, and connections through this gateway, while this page is open.")}
   `;
-}
-
-function recentFailovers({ id, spares }) {
-  const body = loaded(query(`/failovers?cluster=${id}&limit=3`), ({ items }) =>
-    items.length === 0
-      ? empty("None.")
-      : html`${items[0].endedAt ? nothing : phaseBar(items[0])}${failoverTable(items)}`,
-  );
-  return card(
-    spares ? "Recent activations" : "Recent failovers",
-    body,
-    html`<a href=${href("failovers", "", { cluster: id })}>Show all</a>`,
-  );
 }

@@ -28,7 +28,7 @@ export function clustersPage({ status, parameters }) {
   const matches = (cluster) => cluster.id.includes(search) || cluster.members.some((node) => node.id.includes(search));
   const whenEmpty = search
     ? "No cluster or node matches the filter."
-    : "No clusters are declared. Declare one with PUT /api/v1/clusters/{id}.";
+    : "No clusters are declared. Declare one with holdfast apply.";
   const list = paginated(byUrgency(status.clusters.filter(matches)), parameters, (page) =>
     table("Clusters", page, COLUMNS, { whenEmpty }),
   );

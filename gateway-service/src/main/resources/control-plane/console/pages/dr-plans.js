@@ -13,7 +13,7 @@ const COLUMNS = {
 };
 
 export function drPlansPage({ parameters }) {
-  const whenEmpty = "No DR plan is declared. Declare one with PUT /api/v1/dr-plans/{id}.";
+  const whenEmpty = "No DR plan is declared. Declare one with holdfast apply.";
   const plans = query(`/dr-plans${queryString({ limit: 50, after: parameters.after })}`);
   return html`
     ${heading("DR plans")}

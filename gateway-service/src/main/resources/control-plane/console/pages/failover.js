@@ -1,5 +1,5 @@
-import { eventTable } from "../components/events.js";
 import { failoverTitle, phaseBar } from "../components/failovers.js";
+import { eventList } from "../components/timeline.js";
 import { card, facts, heading, link, loaded, note, notice, stateBadge, table } from "../components/widgets.js";
 import { formatDuration, formatTime, label } from "../format.js";
 import { html, nothing } from "../libraries.js";
@@ -12,7 +12,7 @@ const PHASES = {
   promote: "promote the best standby",
   route: "point standbys and gateways to the new primary",
   verify: "commit a test write",
-  recover: "restore redundancy, while writes are accepted",
+  recover: "bring the standbys back, while writes are accepted",
 };
 
 export function failoverPage({ id }) {
@@ -77,7 +77,7 @@ function aftermath({ verification, rejoined }) {
 function events({ cluster, suspectedAt, startedAt, revisions }) {
   const filter = { cluster, from: suspectedAt ?? startedAt, limit: 200, after: Math.max(...revisions) + 1 };
   const list = loaded(query(`/journal${queryString(filter)}`, { intervalMs: 60000 }), ({ items }) =>
-    eventTable(items.toReversed()),
+    eventList(items.toReversed()),
   );
   return html`
     <details>

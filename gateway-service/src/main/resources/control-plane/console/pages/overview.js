@@ -1,29 +1,36 @@
 import { actionButton } from "../actions/dialog.js";
 import { evacuate } from "../actions/regions.js";
 import { hasScope } from "../caller.js";
-import { evacuationsQuery, inProgressCard, isActiveEvacuation, recentActivityCard } from "../components/activity.js";
-import { firingAlertsCard } from "../components/alerts.js";
+import { evacuationsQuery, inProgressCard, isActiveEvacuation } from "../components/activity.js";
 import { availabilityCard } from "../components/availability.js";
 import { regionMatrixCard } from "../components/region-matrix.js";
+import { risksCard } from "../components/risks.js";
+import { mergedTimeline } from "../components/timeline.js";
 import { topologyDiagram } from "../components/topology.js";
-import { badge, card, empty, facts, heading, note, table } from "../components/widgets.js";
+import { badge, card, empty, facts, heading, link, note, table } from "../components/widgets.js";
 import { formatNumber } from "../format.js";
 import { requestRate } from "../history.js";
 import { html, nothing } from "../libraries.js";
+import { isStale } from "../status.js";
+
+const ENTRIES_SHOWN = 6;
 
 export function overviewPage({ status }) {
-  const undeclared = empty("No regions are declared. Declare one with PUT /api/v1/regions/{id}.");
+  const undeclared = empty("No regions are declared. Declare one with holdfast apply.");
   return html`
-    ${heading("Overview")}
+    ${heading("Overview")} ${risksCard()}
     <section class="card card-body mb-3 summary" aria-label="Summary">${summary(status)}</section>
     <div class="row gx-3">
       <div class="col-lg-8">
-        ${availabilityCard()}
         ${card("Topology", status.regions.length > 0 ? topologyDiagram(status) : undeclared)}
+        ${availabilityCard()}
         ${card("Regions", regionTable(status.regions))}
         ${status.regions.length > 1 && hasScope("READ") ? regionMatrixCard(status.regions) : nothing}
       </div>
-      <div class="col-lg-4">${firingAlertsCard()}${inProgressCard()}${recentActivityCard()}</div>
+      <div class="col-lg-4">
+        ${inProgressCard()}
+        ${card("Recent activity", mergedTimeline(undefined, ENTRIES_SHOWN), link("activity", "", "All activity"))}
+      </div>
     </div>
   `;
 }
@@ -34,7 +41,7 @@ function summary({ clusters }) {
     `${formatNumber(clusters.reduce((sum, cluster) => sum + cluster[field], 0))} of ${formatNumber(nodes.length)}`;
   const rate = requestRate();
   return facts({
-    "Healthy nodes": share("healthy"),
+    "Healthy nodes": isStale() ? "Unknown" : share("healthy"),
     "Receiving traffic": share("takingTraffic"),
     Clusters: formatNumber(clusters.length),
     "Requests per second": rate === undefined ? "–" : formatNumber(rate),

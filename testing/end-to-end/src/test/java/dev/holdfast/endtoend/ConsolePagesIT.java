@@ -29,10 +29,11 @@ class ConsolePagesIT {
             Map.entry("clusters/orders", "Every acknowledged write is also on at least 1 of pg-2, pg-3."),
             Map.entry("clusters/shop", "StripPrefix {\"parts\":\"1\"}"),
             Map.entry("alerts", "Every rule for node pg-3"),
-            Map.entry("incidents", "600 ms ± 50 ms"),
+            Map.entry("nodes/pg-3", "syntax error at or near <b>"),
+            Map.entry("activity?kind=incidents", "600 ms ± 50 ms"),
             Map.entry("incidents/orders-20260101-100000", "No commit was acknowledged"),
             Map.entry("runbooks/failover-blocked", "may lose acknowledged writes"),
-            Map.entry("failovers", "no acknowledged write"),
+            Map.entry("activity", "write outage 2.3 s"),
             Map.entry("failovers/orders-failover-3", "Detect 1.5 s"),
             Map.entry("deployments", "25% of the traffic, 1 new instance ready"),
             Map.entry("deployments/shop", "History"),
@@ -40,11 +41,11 @@ class ConsolePagesIT {
             Map.entry("dr-plans", "7 min, objective 5 min"),
             Map.entry("dr-plans/lose-eu", "Fail over orders to region us"),
             Map.entry("drills/drill-1", "Objectives"),
-            Map.entry("operations", "No request is in flight."),
+            Map.entry("activity?kind=operations", "No request is in flight."),
             Map.entry("operations/op-1", "pg-2: replaying WAL, 40%"),
             Map.entry("versions", "Mixed versions are running: 0.1.0, 0.2.0."),
             Map.entry("tokens", "team=shop"),
-            Map.entry("journal", "Declared <b>eu</b>"),
+            Map.entry("activity?kind=journal", "Declared <b>eu</b>"),
             Map.entry("missing", "Page not found"));
 
     @AutoClose
@@ -86,7 +87,7 @@ class ConsolePagesIT {
         for (Map.Entry<String, String> route : PAGES) {
             tab.open(route.getKey());
             tab.assertPageShows(route.getValue());
-            tab.screenshot(variant + "/page-" + route.getKey().replace('/', '-'));
+            tab.screenshot(variant + "/page-" + route.getKey().replaceAll("[/?=]", "-"));
         }
         tab.open("backups");
         tab.button("Restore, orders").click();
@@ -98,9 +99,14 @@ class ConsolePagesIT {
     @Test
     @Tag("system")
     void summarizesFailoverAndOperationAsOneEntryEach() {
-        Locator entries = tab.card("Recent activity").getByRole(AriaRole.LISTITEM);
-        assertThat(entries).containsText(new String[] {"Drain of shop-1", "write outage 2.3 s", "Declared <b>eu</b>"});
-        assertThat(entries).hasCount(3);
+        tab.link("Activity").click();
+        Locator entries = tab.card("Timeline").getByRole(AriaRole.LISTITEM);
+        assertThat(entries).containsText(new String[] {
+            "Drain of shop-1", "write outage 2.3 s", "Deployment of shop", "Node down", "Declared <b>eu</b>", "Disk"
+        });
+        assertThat(entries).hasCount(6);
+        page.getByLabel("Kind").selectOption("Failovers");
+        assertThat(entries).hasCount(1);
 
         tab.link("Automatic failover from pg-2 to pg-1").click();
         assertThat(tab.named(AriaRole.LIST, "Phases").getByRole(AriaRole.LISTITEM))
@@ -138,7 +144,8 @@ class ConsolePagesIT {
         tab.open("clusters/orders");
         assertThat(tab.row("pg-3")).containsText("2 MiB");
         assertThat(tab.card("Primary")).containsText("If pg-1 failed now, pg-2 would be promoted.");
-        assertThat(tab.card("Failure domains")).containsText("If zone eu/b were lost, writes would continue.");
+        assertThat(tab.card("If a zone or region is lost"))
+                .containsText("If zone eu/b were lost, writes would continue.");
 
         control.respond("/clusters/orders/readiness", 200, """
                 {"status": "NOT_READY", "summary": "Writes would not resume.", "conditions": [
@@ -161,7 +168,7 @@ class ConsolePagesIT {
 
         assertThat(tab.named(AriaRole.FIGURE, "Errors")).containsText("5%");
         assertThat(tab.named(AriaRole.FIGURE, "Mean latency")).containsText("40 ms");
-        assertThat(tab.card("Traffic").locator("time-chart canvas")).hasCount(3);
+        assertThat(tab.card("Traffic").locator("figure")).hasCount(5);
     }
 
     @Test
@@ -256,13 +263,65 @@ class ConsolePagesIT {
     @Tag("system")
     void neverShowsUnknownAlertsAsNone() {
         assertThat(tab.link("Alerts 2")).isVisible();
-        assertThat(tab.card("Firing alerts").getByRole(AriaRole.LISTITEM))
-                .containsText(new String[] {"The disk of pg-3 is 93% full", "Node shop-3 is unhealthy"});
 
         control.respond("/alerts", 503, "{}");
         assertThat(tab.link("Alerts unknown")).isVisible();
-        assertThat(tab.card("Firing alerts")).containsText("This list may be outdated");
+        assertThat(tab.card("Recent activity")).containsText("This list is incomplete or outdated");
         assertThat(tab.main()).containsText("the health of nodes may be outdated");
+    }
+
+    @Test
+    @Tag("system")
+    void leadsWithRisksAndNeverShowsUnknownOnesAsNone() {
+        assertThat(tab.link("Overview 2 risks")).isVisible();
+        assertThat(tab.main().getByRole(AriaRole.REGION).first().getByRole(AriaRole.LISTITEM))
+                .containsText(new String[] {"93% full", "Run holdfast describe node shop-3.", "Single point"});
+        tab.open("clusters/orders");
+        assertThat(tab.card("Risks").getByRole(AriaRole.LISTITEM)).containsText(new String[] {"93% full"});
+        assertThat(tab.card("Risks")).not().containsText("shop-3");
+
+        tab.open("");
+        control.respond("/diagnosis", 200, "{\"items\": []}");
+        assertThat(tab.card("Risks")).containsText("No risks found");
+        control.respond("/diagnosis", 503, "{}");
+        assertThat(tab.link("Overview unknown")).isVisible();
+        assertThat(tab.card("Risks")).not().containsText("No risks found");
+    }
+
+    @Test
+    @Tag("system")
+    void doesNotLookHealthyWithoutTheStore() throws IOException {
+        Locator healthyNode = tab.link("pg-1, primary, serving").locator("rect");
+        Object healthyColor = healthyNode.evaluate("box => getComputedStyle(box).fill");
+
+        control.publishStatus(FakeStatus.DEFAULT.replace("\"storeReachable\": true", "\"storeReachable\": false"));
+
+        assertThat(tab.connection()).hasText("Outdated");
+        assertThat(tab.main()).containsText("so nothing fails over");
+        assertThat(tab.card("Summary")).containsText("Unknown");
+        assertThat(healthyNode).not().hasCSS("fill", healthyColor.toString());
+    }
+
+    @Test
+    @Tag("system")
+    void showsHowToConnectAndWhatIsDeclared() {
+        tab.open("clusters/orders");
+        assertThat(tab.row("Read-write")).containsText("postgresql://app@127.0.0.1:6432/shop");
+        assertThat(tab.row("Read-only")).containsText("jdbc:postgresql://127.0.0.1:6433/shop?user=app");
+        assertThat(tab.card("Declaration").locator("pre").textContent()).endsWith("""
+                parameters:
+                  wal_compression: "on"
+                  work_mem: "16MB"
+                hba: []
+                nodes:
+                  - id: pg-1
+                    address: "pg-1.internal:5432\"\
+                """);
+
+        control.respond("/clusters/orders", 200, "{\"version\": 5, \"spec\": {}}");
+        page.reload();
+        assertThat(tab.row("Read-write"))
+                .containsText("pg-2.internal:80,pg-3.internal:80/postgres?target_session_attrs=read-write");
     }
 
     @Test
@@ -272,7 +331,7 @@ class ConsolePagesIT {
         tab.open("drills/drill-1");
         assertThat(tab.main()).containsText("This page cannot be shown");
 
-        tab.link("Overview").click();
+        tab.link("Overview 2 risks").click();
         assertThat(tab.card("Topology")).isVisible();
         assertThat(tab.takeErrors()).isNotEmpty();
     }
@@ -323,7 +382,6 @@ class ConsolePagesIT {
         assertThat(tab.main()).containsText("1 to 50 of 101");
         assertSmallDocument();
 
-        control.respond("/incidents", 200, "{\"items\": []}");
         tab.link("c0").click();
         assertThat(page.getByRole(AriaRole.ROWHEADER).first()).hasText("c0-4000");
         tab.button("Next").click();

@@ -176,6 +176,17 @@ final class ConsoleTab {
                 .isEqualTo(true);
     }
 
+    /**
+     * Writes the top of the page to {@code target/console/console-NAME.png}, or with {@code -Dholdfast.docs.write=true}
+     * to {@code docs/images}.
+     */
+    void illustrate(String name) {
+        Path directory = Boolean.getBoolean("holdfast.docs.write")
+                ? Path.of(System.getProperty("holdfast.home"), "docs", "images")
+                : Path.of("target", "console");
+        page.screenshot(new Page.ScreenshotOptions().setPath(directory.resolve("console-" + name + ".png")));
+    }
+
     /** Writes {@code target/console/NAME.png}. */
     void screenshot(String name) {
         page.screenshot(

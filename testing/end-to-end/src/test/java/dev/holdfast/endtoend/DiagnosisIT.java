@@ -1,5 +1,6 @@
 package dev.holdfast.endtoend;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,14 +25,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects one fault at a time, and expects {@code holdfast doctor} to name its cause and its remedy. The output is
- * printed, so that a person can judge it too.
+ * Injects one fault at a time, and expects {@code holdfast doctor} to name its cause and its remedy, and the
+ * console's overview to show the same within 30 s. The output is printed, so that a person can judge it too.
  */
 @Tag("system")
+@ExtendWith({ChromiumCondition.class, ConsoleTab.Extension.class})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DiagnosisIT {
 
@@ -40,6 +43,7 @@ class DiagnosisIT {
     @AutoClose
     private RunningQuickstart quickstart;
 
+    private ConsoleTab tab;
     private ControlApi control;
     private DatabaseControl database;
     private String primary;
@@ -60,7 +64,9 @@ class DiagnosisIT {
     }
 
     @BeforeEach
-    void awaitHealthy() throws Exception {
+    void awaitHealthy(ConsoleTab newTab) throws Exception {
+        tab = newTab;
+        tab.signIn(quickstart.console(), quickstart.token());
         database.awaitHealthy(TIMEOUT);
         database.acknowledgeFailovers();
         primary = database.primaryNode();
@@ -136,8 +142,7 @@ class DiagnosisIT {
                 () -> control.patch("/api/v1/clusters/sample", "{\"check\": {\"expectedStatus\": \"204\"}}"),
                 () -> {
                     control.patch("/api/v1/clusters/sample", "{\"check\": {\"expectedStatus\": null}}");
-                    awaitRotation("node-1");
-                    awaitRotation("node-2");
+                    List.of("node-1", "node-2", "node-3").forEach(this::awaitRotation);
                 },
                 "no healthy node",
                 "200");
@@ -190,7 +195,7 @@ class DiagnosisIT {
                                     .path("storeReachable")
                                     .asBoolean());
                 },
-                "CRITICAL  store");
+                "nothing fails over");
     }
 
     @Test
@@ -244,6 +249,9 @@ class DiagnosisIT {
                 .pollInterval(Duration.ofSeconds(3))
                 .until(() -> doctor(""), text -> Stream.of(expected).allMatch(text::contains));
         System.out.println("=== holdfast doctor\n" + output + "=== end");
+        for (String text : expected) {
+            assertThat(tab.card("Risks")).containsText(text);
+        }
         return output;
     }
 

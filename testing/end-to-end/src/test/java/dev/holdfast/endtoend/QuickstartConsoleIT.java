@@ -67,9 +67,9 @@ class QuickstartConsoleIT {
         tab.press("Tab", token);
         page.keyboard().type(quickstart.token());
         tab.press("Enter", tab.main());
-        tab.press("Shift+Tab", tab.link("Journal"));
+        tab.press("Shift+Tab", tab.link("System"));
         tab.press("Enter", tab.main());
-        assertThat(page).hasTitle("Journal · Holdfast");
+        assertThat(page).hasTitle("Store · Holdfast");
         tab.button("Sign out").focus();
         tab.press("Enter", token);
     }
@@ -99,7 +99,7 @@ class QuickstartConsoleIT {
         try {
             assertThat(tab.link("node-2, active, unhealthy")).isVisible();
             assertThat(tab.card("Recent activity")).containsText("Node node-2 is UNHEALTHY");
-            tab.assertPageShows("4 of 5");
+            tab.assertPageShows("5 of 6");
             tab.link("Cluster sample").click();
             assertThat(tab.row("node-2")).containsText("Unhealthy");
         } finally {
@@ -107,10 +107,12 @@ class QuickstartConsoleIT {
         }
         awaitText(tab.row("node-2"), "Serving");
 
+        tab.link("node-2").first().click();
+        assertThat(tab.card("Health checks")).containsText("Success");
         tab.link("Events").click();
         page.getByLabel("Type").fill("NODE_BECAME_UNHEALTHY");
         tab.button("Filter").click();
-        assertThat(tab.card("Events")).not().containsText("NODE_BECAME_HEALTHY");
+        assertThat(tab.card("Timeline")).not().containsText("NODE_BECAME_HEALTHY");
         tab.assertPageShows("NODE_BECAME_UNHEALTHY");
         assertThat(requests)
                 .filteredOn(url -> !url.startsWith("data:"))
@@ -152,8 +154,8 @@ class QuickstartConsoleIT {
             quickstart.startProcess("node-1");
             control.put("/api/v1/alert-rules/NODE_DOWN", "{}");
         }
-        page.getByLabel("State").selectOption("Resolved");
-        awaitText(tab.card("Resolved alerts"), "restarting it");
+        tab.link("Resolved alerts").click();
+        awaitText(tab.card("Timeline").getByRole(AriaRole.LIST), "restarting it");
     }
 
     @Test
@@ -190,6 +192,35 @@ class QuickstartConsoleIT {
         tab.assertPageShows("Write outage");
         database.awaitHealthy(TIMEOUT);
         assertThat(database.primaryNode()).isEqualTo(target);
+
+        tab.open("nodes/" + target);
+        tab.assertPageShows("database system is ready to accept connections");
+    }
+
+    /** Runs first, so that the pictures for the documentation show nothing of the other tests. */
+    @Test
+    @Order(1)
+    void showsNoRiskAndExplainsAFailover() throws Exception {
+        DatabaseControl database = quickstart.databaseControl();
+        database.awaitHealthy(TIMEOUT);
+        signIn("");
+        assertThat(tab.card("Risks")).containsText("No risks found");
+        try (OpenLoopLoad _ = OpenLoopLoad.start(quickstart)) {
+            quickstart.databaseNode(database.primaryNode()).killPostmaster();
+            awaitText(tab.card("Recent activity"), "write outage");
+            database.awaitHealthy(TIMEOUT);
+            awaitText(tab.card("Risks"), "No risks found");
+            tab.assertPageShows("Requests per second");
+            tab.illustrate("overview");
+        }
+        tab.card("Recent activity").getByText("Automatic failover from").click();
+        tab.assertPageShows("Rejoin of");
+        tab.illustrate("failover");
+
+        page.getByLabel("Theme").selectOption("dark");
+        tab.open("clusters/db");
+        tab.assertPageShows("127.0.0.1:" + quickstart.database().gateway().getPort());
+        tab.illustrate("cluster");
     }
 
     /** Runs last, because a restore replaces the database and its timeline. */
@@ -210,6 +241,7 @@ class QuickstartConsoleIT {
                 .fill(LocalDateTime.ofInstant(target, Chromium.TIME_ZONE).toString());
         page.getByLabel("Type db to confirm").fill("db");
         assertThat(tab.dialog()).containsText("Recovery would start from the backup");
+        tab.illustrate("restore");
         tab.button("Restore").click();
 
         assertThat(tab.named(AriaRole.PROGRESSBAR, "Steps completed")).isVisible();

@@ -1,20 +1,9 @@
-import { formatOutage, incidentTable } from "../components/availability.js";
-import { card, facts, filterSelect, heading, link, loaded, loadedPage, stateBadge, table } from "../components/widgets.js";
+import { formatOutage } from "../components/availability.js";
+import { card, facts, heading, link, loaded, stateBadge, table } from "../components/widgets.js";
 import { authenticatedFetch } from "../credentials.js";
 import { formatDuration, formatTime } from "../format.js";
 import { html } from "../libraries.js";
 import { query } from "../queries.js";
-import { queryString } from "../router.js";
-
-export function incidentsPage({ status, parameters }) {
-  const { cluster, after } = parameters;
-  const clusters = [["", "All clusters"], ...status.clusters.map(({ id }) => [id, id])];
-  const list = loadedPage(query(`/incidents${queryString({ cluster, limit: 50, after })}`), parameters, incidentTable);
-  return html`
-    ${heading("Incidents")}
-    ${card("Outages", list, filterSelect("Cluster", "cluster", parameters, clusters))}
-  `;
-}
 
 export function incidentPage({ id }) {
   const result = query(`/incidents/${id}`);
