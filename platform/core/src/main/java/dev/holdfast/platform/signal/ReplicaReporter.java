@@ -1,6 +1,7 @@
 package dev.holdfast.platform.signal;
 
 import dev.holdfast.api.version.ProcessView;
+import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -10,13 +11,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Periodically publishes this replica's signals and processes. A report without signals still shows that the replica is live. */
+/**
+ * Periodically publishes this replica's signals and processes. A report without signals still shows that the replica is
+ * live. A report that has a problem is replaced as soon as that problem ends.
+ */
 public final class ReplicaReporter implements Reconciler<String> {
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    /** How often a published problem is checked. The check does not use the store. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private record Problem(AlertType rule, Map<String, String> labels) {}
 
     private final ReplicaReports reports;
     private final String service;
@@ -25,6 +36,8 @@ public final class ReplicaReporter implements Reconciler<String> {
     private final List<ProcessSource> processSources;
     private final InstantSource clock;
     private volatile Optional<Instant> failingSince = Optional.empty();
+    private Set<Problem> published = Set.of();
+    private Instant publishedAt = Instant.EPOCH;
 
     public ReplicaReporter(
             ReplicaReports reports,
@@ -68,9 +81,19 @@ public final class ReplicaReporter implements Reconciler<String> {
 
     @Override
     public Duration reconcile(String key, ReconcileContext context) {
+        return report();
+    }
+
+    /** Publishes a report if one is due, and returns the delay until the next call. Calls must not overlap. */
+    Duration report() {
         Instant startedAt = clock.instant();
         List<Signal> signals =
                 sources.stream().flatMap(source -> source.signals().stream()).toList();
+        Set<Problem> problems = problemsIn(signals);
+        boolean isRecent = Duration.between(publishedAt, startedAt).abs().compareTo(INTERVAL) < 0;
+        if (isRecent && !published.isEmpty() && problems.containsAll(published)) {
+            return RECHECK_INTERVAL;
+        }
         List<ProcessView> processes = processSources.stream()
                 .flatMap(source -> source.processes(startedAt).stream())
                 .toList();
@@ -81,6 +104,18 @@ public final class ReplicaReporter implements Reconciler<String> {
             throw e;
         }
         failingSince = Optional.empty();
-        return INTERVAL;
+        published = problems;
+        publishedAt = startedAt;
+        return problems.isEmpty() ? INTERVAL : RECHECK_INTERVAL;
+    }
+
+    /** Uses the default thresholds, because only health-service knows the declared ones. */
+    private static Set<Problem> problemsIn(List<Signal> signals) {
+        return signals.stream()
+                .filter(signal -> signal.rule()
+                        .unit()
+                        .isBreached(signal.value(), signal.rule().defaultThreshold()))
+                .map(signal -> new Problem(signal.rule(), signal.labels()))
+                .collect(Collectors.toSet());
     }
 }

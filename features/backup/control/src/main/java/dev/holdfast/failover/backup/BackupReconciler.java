@@ -129,12 +129,12 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         BackupStatus status = queries.status(id);
         Instant now = store.read(StateView::now);
         metrics.update(status, now);
-        signals.update(status, settings.get().schedule(), now);
         if (status.problems().isEmpty()) {
             problemsSince.remove(id);
         }
         boolean isNewProblem = !status.problems().isEmpty()
                 && problemsSince.computeIfAbsent(id, _ -> now).plus(INTERVAL).isAfter(now);
+        signals.update(status, settings.get().schedule(), now, isNewProblem);
         Function<StateView, Optional<BackupEvent>> event =
                 view -> findEvent(view, settings.get(), status, isNewProblem);
         context.commit(

@@ -28,11 +28,12 @@ final class BackupSignals implements SignalSource {
 
     private final Map<ClusterId, List<Signal>> clusters = new ConcurrentHashMap<>();
 
-    void update(BackupStatus status, BackupSchedule schedule, Instant now) {
+    /** @param isNewProblem whether the status has had problems only briefly, so that a first backup may be about to start */
+    void update(BackupStatus status, BackupSchedule schedule, Instant now, boolean isNewProblem) {
         Map<String, String> labels = Signal.labelsOf(status.cluster());
+        boolean expectsFirstBackup = status.running().isPresent() || isNewProblem;
         Map<Boolean, List<String>> problems = status.problems().stream()
-                .filter(problem -> !(problem.endsWith(BackupQueries.NO_BACKUP)
-                        && status.running().isPresent()))
+                .filter(problem -> !(expectsFirstBackup && problem.endsWith(BackupQueries.NO_BACKUP)))
                 .collect(Collectors.partitioningBy(problem -> problem.contains(BackupQueries.VERIFICATION_FAILED)
                         || problem.contains(BackupQueries.EARLIER_VERIFICATION_FAILED)));
         List<Signal> signals = new ArrayList<>();

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupSignalsTest {
 
+    private static final ClusterId DB = new ClusterId("db");
+
     /** A Sunday, just after the weekly full backup. */
     private static final Instant NEWEST = Instant.parse("2026-03-01T01:10:00Z");
 
@@ -36,11 +38,31 @@ class BackupSignalsTest {
 
     @Test
     void failedVerificationIsNotAlsoFailingBackup() {
-        ClusterId db = new ClusterId("db");
+        BackupSignals signals = signalsOf(false, BackupQueries.VERIFICATION_FAILED + "A file is damaged.");
+        assertThat(signals.signals())
+                .extracting(Signal::rule, Signal::value)
+                .containsExactly(tuple(AlertType.BACKUP_FAILING, 0L), tuple(AlertType.VERIFICATION_FAILED, 1L));
+
+        signals.remove(DB);
+        assertThat(signals.signals()).isEmpty();
+    }
+
+    @Test
+    void missingFirstBackupIsAFailureUnlessItIsAboutToStart() {
+        assertThat(signalsOf(true, BackupQueries.NO_BACKUP).signals())
+                .extracting(Signal::value)
+                .containsOnly(0L);
+
+        Signal failing = signalsOf(false, BackupQueries.NO_BACKUP).signals().getFirst();
+        assertThat(failing.value()).isOne();
+        assertThat(failing.summary()).contains(BackupQueries.NO_BACKUP);
+    }
+
+    private static BackupSignals signalsOf(boolean isNew, String problem) {
         BackupSignals signals = new BackupSignals();
         signals.update(
                 new BackupStatus(
-                        db,
+                        DB,
                         "/backups",
                         true,
                         Optional.empty(),
@@ -51,15 +73,11 @@ class BackupSignalsTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of(BackupQueries.VERIFICATION_FAILED + "A file is damaged."),
+                        List.of(problem),
                         List.of()),
                 BackupSchedule.DEFAULT,
-                NEWEST);
-        assertThat(signals.signals())
-                .extracting(Signal::rule, Signal::value)
-                .containsExactly(tuple(AlertType.BACKUP_FAILING, 0L), tuple(AlertType.VERIFICATION_FAILED, 1L));
-
-        signals.remove(db);
-        assertThat(signals.signals()).isEmpty();
+                NEWEST,
+                isNew);
+        return signals;
     }
 }
