@@ -1,4 +1,4 @@
-# An active-active HTTP cluster in front of the quickstart's two sample nodes:
+# An active-active HTTP cluster in front of two of the quickstart's sample nodes:
 #   curl -H 'Host: web.example.com' http://127.0.0.1:8080/
 kind: Cluster
 id: web

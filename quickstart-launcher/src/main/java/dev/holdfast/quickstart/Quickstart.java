@@ -1,6 +1,8 @@
 package dev.holdfast.quickstart;
 
 import dev.holdfast.quickstart.data.QuickstartDirectory;
+import dev.holdfast.quickstart.data.Secrets;
+import dev.holdfast.quickstart.demo.Demo;
 import dev.holdfast.quickstart.port.PortCheck;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.OrphanedProcesses;
@@ -9,6 +11,7 @@ import dev.holdfast.quickstart.process.ProgressClock;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * The quickstart launcher. Exits with 0 after a clean stop, including Ctrl-C and SIGTERM, with 1 if startup fails, and
- * with 2 for invalid arguments.
+ * with 2 for invalid arguments. The demo exits with 0 only if it has completed and nothing was lost.
  */
 @Command(name = "./quickstart")
 public final class Quickstart {
@@ -41,6 +44,9 @@ public final class Quickstart {
     private static final int EXIT_USAGE = 2;
 
     private static final int SECRET_BYTES = 32;
+
+    @Option(names = "demo")
+    private boolean demo;
 
     @Option(names = "--port-offset", paramLabel = "N")
     private int portOffset;
@@ -97,6 +103,9 @@ public final class Quickstart {
             new CommandLine(this).parseArgs(arguments);
             ports = new Ports(portOffset);
             layout = new Layout(regions == null ? 1 : regions, !noDatabase, regions == null, haStore);
+            if (demo && layout.isMultiRegion()) {
+                throw new IllegalArgumentException("the demo does not support --regions 2");
+            }
         } catch (ParameterException | IllegalArgumentException e) {
             System.err.println("quickstart: " + e.getMessage() + " (see ./quickstart --help)");
             return EXIT_USAGE;
@@ -122,8 +131,16 @@ public final class Quickstart {
         Path home = Path.of(Objects.requireNonNull(
                 System.getProperty(HOME_PROPERTY), "start the quickstart with the ./quickstart script"));
         ProgressPrinter progress = new ProgressPrinter(System.err, System::nanoTime);
-        QuickstartDirectory data = QuickstartDirectory.open(
-                Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(layout.defaultDirectory())));
+        Path directory = Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(layout.defaultDirectory()));
+        QuickstartDirectory data;
+        try {
+            data = QuickstartDirectory.open(directory);
+        } catch (QuickstartDirectory.InUseException e) {
+            if (demo) {
+                return runDemo(directory);
+            }
+            throw e;
+        }
         OrphanedProcesses.stop(data, progress::print);
         Optional<String> busy = PortCheck.findBusy(ports);
         if (busy.isPresent()) {
@@ -142,12 +159,28 @@ public final class Quickstart {
                 ProgressClock.ofDescendants(),
                 progress);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stack, progress), "stop"));
+        if (demo) {
+            exitCode.set(EXIT_FAILURE); // In case a signal ends the demo.
+            progress.print("no quickstart is running, so one is started for the demo and stopped afterward");
+            stack.start(!noCaches);
+            return runDemo(data.root());
+        }
         stack.start(!noCaches);
-        System.out.println(stack.readyLine());
-        System.out.println(stack.examples());
+        System.out.println(stack.closingMessage());
         stack.declareDrPlan();
         stack.prepareNextStart();
         return -1;
+    }
+
+    /** Runs the demo on the quickstart that uses the data directory, and returns the exit code. */
+    private static int runDemo(Path directory) throws IOException, InterruptedException, SQLException {
+        Path urlFile = directory.resolve(QuickstartStack.CONTROL_URL_FILE);
+        if (Files.notExists(urlFile)) {
+            throw new IOException("the quickstart in " + directory + " is not ready yet; wait for its \"ready:\" line");
+        }
+        Secrets secrets = Secrets.open(directory.resolve(QuickstartStack.SECRETS_FILE), Quickstart::newSecret);
+        Demo steps = new Demo(directory, URI.create(Files.readString(urlFile).strip()), secrets, System.out);
+        return steps.run() ? 0 : EXIT_FAILURE;
     }
 
     private static void requireBuilt(Path home) throws ProcessFailedException {

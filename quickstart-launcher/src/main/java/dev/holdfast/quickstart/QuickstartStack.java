@@ -7,7 +7,6 @@ import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseCluster;
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.database.LedgerProcess;
-import dev.holdfast.quickstart.database.SqlCommand;
 import dev.holdfast.quickstart.database.StoreCluster;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
@@ -49,8 +48,13 @@ final class QuickstartStack {
 
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
 
+    /** A risk that lasts longer, such as a full disk, is not caused by the start. */
+    private static final Duration RISK_TIMEOUT = Duration.ofSeconds(15);
+
     /** Exists while the quickstart is ready. The holdfast command finds the API through it. */
-    private static final String CONTROL_URL_FILE = "control-url";
+    static final String CONTROL_URL_FILE = "control-url";
+
+    static final String SECRETS_FILE = "secrets.json";
 
     private final Path home;
     private final QuickstartDirectory data;
@@ -90,7 +94,7 @@ final class QuickstartStack {
         this.data = data;
         this.ports = ports;
         this.layout = layout;
-        this.secrets = Secrets.open(data.file("secrets.json"), newSecret);
+        this.secrets = Secrets.open(data.file(SECRETS_FILE), newSecret);
         this.newKey = newKey;
         this.nanoClock = nanoClock;
         this.progress = progress;
@@ -111,7 +115,7 @@ final class QuickstartStack {
                 .toList();
     }
 
-    /** Starts everything, and returns when every sample node responds through the gateway. */
+    /** Starts everything, and returns when every sample node responds through the gateway and the risks of a start have ended. */
     void start(boolean useCaches) throws IOException, InterruptedException, SQLException, ProcessFailedException {
         Files.deleteIfExists(data.file(CONTROL_URL_FILE)); // Left by a launcher that was killed.
         progress.print("preparing PostgreSQL in " + data.root());
@@ -160,6 +164,8 @@ final class QuickstartStack {
             database.awaitConnection(TRAFFIC_TIMEOUT);
             start(List.of(LedgerProcess.definition(jar, data, secrets, ports)));
         }
+        progress.print("checking for risks");
+        api.awaitNoRisks(RISK_TIMEOUT).forEach(progress::print);
         OwnerOnlyFile.write(data.file(CONTROL_URL_FILE), controlUrl() + System.lineSeparator());
         progress.print("ready");
     }
@@ -270,131 +276,8 @@ final class QuickstartStack {
         data.close();
     }
 
-    /** Returns the machine-readable line with the addresses and the admin token. */
-    String readyLine() throws IOException {
-        return "ready: gateway=" + gatewayUrl() + " control=" + controlUrl() + " token=" + secrets.get(Secrets.ADMIN)
-                + " data=" + data.root();
-    }
-
-    /** Returns example commands to paste into another terminal. */
-    String examples() throws IOException {
-        return layout.isMultiRegion() ? multiRegionExamples() : singleRegionExamples();
-    }
-
-    /**
-     * The function names this quickstart. Otherwise a pasted command would go to the installation in the user's
-     * {@code HOLDFAST_SERVER}.
-     */
-    private String introduction() {
-        return """
-            Things to try in another terminal. In each terminal, first point the holdfast command at this quickstart:
-                 holdfast() { '%s' --quickstart '%s' "$@"; }
-                 holdfast status
-            """.formatted(home.resolve("holdfast"), data.root());
-    }
-
-    private String multiRegionExamples() throws IOException {
-        String hook = secrets.get(Secrets.RESTART_HOOK);
-        String region = layout.regionNames().getFirst();
-        return """
-
-            %3$s
-            1. Watch which node and region serve each request:
-                 while sleep 0.2; do curl -sS %1$s/; done
-            2. Evacuate region %4$s, and then fail back:
-                 holdfast evacuate %4$s --hold 5s --wait
-                 holdfast failback %4$s --wait
-            3. Kill all processes in region %4$s, and then restart them:
-                 curl -s -X POST '%5$s'
-                 curl -s -X POST '%6$s'
-            %9$s
-            %10$s
-            API:         %2$s/swagger-ui.html
-            Logs:        %7$s
-            Ctrl-C stops everything; the data stays in %8$s.
-            """.formatted(
-                gatewayUrl(),
-                controlUrl(),
-                introduction(),
-                region,
-                RestartHookServer.regionUrl(ports.restartHook(), region, "kill", hook),
-                RestartHookServer.regionUrl(ports.restartHook(), region, "start", hook),
-                data.file("logs"),
-                data.root(),
-                layout.database() ? databaseExamples() : "",
-                connectionHints()).stripTrailing();
-    }
-
-    /** The token is in the URL fragment, which browsers do not send to the server. */
-    private String connectionHints() throws IOException {
-        String console = "Console:     " + controlUrl() + "/#token=" + secrets.get(Secrets.ADMIN);
-        if (!layout.database()) {
-            return console;
-        }
-        return console + "\nDatabase:    PGPASSWORD=" + secrets.get(Secrets.DATABASE_APPLICATION)
-                + " psql -h 127.0.0.1 -p " + ports.databaseReadWrite() + " -U " + DatabaseCluster.APPLICATION + " -d "
-                + DatabaseCluster.APPLICATION;
-    }
-
-    private String singleRegionExamples() throws IOException {
-        String node = SampleNodes.name(1);
-        String pid = supervisor.pid(node).map(String::valueOf).orElse("PID");
-        String restart = RestartHookServer.url(ports.restartHook(), node, secrets.get(Secrets.RESTART_HOOK));
-        return """
-
-            %3$s
-            1. Watch which node serves each request:
-                 while sleep 0.2; do curl -sS %1$s/; done
-            2. Kill a node; no request fails. Check its health, and then restart it:
-                 kill -9 %4$s
-                 holdfast describe node %5$s
-                 curl -s -X POST '%6$s'
-            3. Restart the nodes in turn:
-                 holdfast restart sample --wait
-            %9$s
-            %10$s
-            API:         %2$s/swagger-ui.html
-            Logs:        %7$s
-            Ctrl-C stops everything; the data stays in %8$s.
-            """.formatted(
-                gatewayUrl(),
-                controlUrl(),
-                introduction(),
-                pid,
-                node,
-                restart,
-                data.file("logs"),
-                data.root(),
-                layout.database() ? databaseExamples() : "",
-                connectionHints()).stripTrailing();
-    }
-
-    private String databaseExamples() throws IOException {
-        return """
-
-            4. Watch the ledger, which writes to the PostgreSQL cluster "db", and start a switchover:
-                 tail -f '%1$s'
-                 holdfast switchover db --wait
-            5. Kill the current primary. A standby takes over, and no acknowledged row is lost. Read the report:
-                 kill -9 "$(head -n 1 '%2$s'/"$(holdfast get nodes --cluster db | awk '/PRIMARY/ {print $1}')"/data/postmaster.pid)"
-                 holdfast get failovers
-            6. Drop a table, restore the database to the time before, and count the rows:
-                 %3$s
-                 sql 'CREATE TABLE public.restore_sample AS SELECT generate_series(1, 1000) AS id'
-                 before=$(sql 'SELECT now()') && sql 'DROP TABLE restore_sample'
-                 holdfast restore db --time "$before" --confirm db --wait
-                 sql 'SELECT count(*) FROM restore_sample'
-            7. Read the runbook of the sample DR plan, and check whether the plan would succeed:
-                 holdfast runbook %4$s
-                 holdfast drill %4$s --wait
-            """.formatted(
-                        data.logFile(LedgerProcess.NAME),
-                        data.root(),
-                        SqlCommand.shellFunction(
-                                Services.jar(home, Services.LAUNCHER),
-                                ports.databaseReadWrite(),
-                                secrets.get(Secrets.DATABASE_APPLICATION)),
-                        DatabaseCluster.DR_PLAN);
+    String closingMessage() throws IOException {
+        return new ClosingMessage(home, data.root(), ports, layout, secrets).text();
     }
 
     private void start(List<ProcessDefinition> definitions) throws IOException, ProcessFailedException {
@@ -408,10 +291,6 @@ final class QuickstartStack {
             supervisor.awaitReady(name, START_TIMEOUT);
             progress.print(name + " is ready");
         }
-    }
-
-    private String gatewayUrl() {
-        return "http://127.0.0.1:" + ports.gateway();
     }
 
     private String controlUrl() {

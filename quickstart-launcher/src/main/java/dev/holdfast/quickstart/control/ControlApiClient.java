@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -29,6 +30,8 @@ public final class ControlApiClient {
 
     /** The query that lets a cluster declaration move all nodes, as a start with other ports does. */
     public static final String MOVE_NODES = "?force=true&reason=quickstart+addresses";
+
+    private static final String DIAGNOSIS_PATH = "/api/v1/diagnosis";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -74,21 +77,54 @@ public final class ControlApiClient {
     }
 
     /**
-     * Polls the resource until it exists and meets the condition.
+     * Polls the resource until it exists and meets the condition, and returns it.
      *
      * @throws IOException on timeout, with the last response, or as soon as {@link #get} fails
      * @throws InterruptedException if interrupted during a request or between two polls
      */
-    public void await(String path, Predicate<JsonNode> condition, Duration timeout)
+    public JsonNode await(String path, Predicate<JsonNode> condition, Duration timeout)
+            throws IOException, InterruptedException {
+        Optional<JsonNode> last = poll(path, condition, timeout);
+        return last.filter(condition)
+                .orElseThrow(() -> new IOException("timed out waiting for " + path + ": "
+                        + last.map(JsonNode::toString).orElse("not found")));
+    }
+
+    /**
+     * Waits until {@code holdfast doctor} would list nothing but notes.
+     *
+     * @return the risks that remain after the timeout, each as one line; empty if there are none
+     * @throws IOException as soon as {@link #get} fails, or if the API has no diagnosis
+     * @throws InterruptedException if interrupted during a request or between two polls
+     */
+    public List<String> awaitNoRisks(Duration timeout) throws IOException, InterruptedException {
+        return risksIn(poll(DIAGNOSIS_PATH, diagnosis -> risksIn(diagnosis).isEmpty(), timeout)
+                .orElseThrow(() -> new IOException("the API has no " + DIAGNOSIS_PATH)));
+    }
+
+    private static List<String> risksIn(JsonNode diagnosis) {
+        return diagnosis
+                .required("items")
+                .valueStream()
+                .filter(finding -> !finding.path("severity").asString().equals("NOTE"))
+                .map(finding -> "%s %s: %s"
+                        .formatted(
+                                finding.path("severity").asString(),
+                                finding.path("subject").asString(),
+                                finding.path("summary").asString()))
+                .toList();
+    }
+
+    /** Returns the first response that meets the condition, or the last one before the timeout. */
+    private Optional<JsonNode> poll(String path, Predicate<JsonNode> condition, Duration timeout)
             throws IOException, InterruptedException {
         long deadline = nanoClock.getAsLong() + timeout.toNanos();
-        for (Optional<JsonNode> last = get(path); last.filter(condition).isEmpty(); last = get(path)) {
-            if (nanoClock.getAsLong() - deadline > 0) {
-                throw new IOException("timed out waiting for " + path + ": "
-                        + last.map(JsonNode::toString).orElse("not found"));
-            }
+        Optional<JsonNode> last = get(path);
+        while (last.filter(condition).isEmpty() && nanoClock.getAsLong() - deadline <= 0) {
             new CountDownLatch(1).await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+            last = get(path);
         }
+        return last;
     }
 
     /**
@@ -119,9 +155,9 @@ public final class ControlApiClient {
     }
 
     /**
-     * Creates the cluster, or applies {@code update} to its declaration and stores the result if it differs.
+     * Creates the resource, or applies {@code update} to its declaration and stores the result if it differs.
      *
-     * @throws IOException if the API is unavailable or rejects a request, as it does if the cluster was changed
+     * @throws IOException if the API is unavailable or rejects a request, as it does if the resource was changed
      *     concurrently
      * @throws InterruptedException if interrupted during a request; the change may have been made
      */
@@ -144,15 +180,17 @@ public final class ControlApiClient {
     }
 
     /**
-     * Creates a resource or starts an operation.
+     * Creates a resource or starts an operation, and returns the response.
      *
      * @throws IOException if the API cannot be reached or returns a status other than 2xx. A timeout, 503 or 504 is
      *     first retried for 30 seconds, and leaves the outcome unknown
      * @throws InterruptedException if interrupted while waiting for a response or a retry; the request may have taken
      *     effect
      */
-    public void post(String path, JsonNode document) throws IOException, InterruptedException {
-        requireSuccess("POST " + path, send(writeRequest("POST", path, document).build()));
+    public JsonNode post(String path, JsonNode document) throws IOException, InterruptedException {
+        HttpResponse<String> response =
+                send(writeRequest("POST", path, document).build());
+        return JSON.readTree(requireSuccess("POST " + path, response).body());
     }
 
     /** Retries the request with the same idempotency key after a 503 or 504 response, or a timeout. */

@@ -33,9 +33,10 @@ public final class DatabaseCluster {
     /** The name of the ordinary role, and of the database that it owns. */
     public static final String APPLICATION = "app";
 
-    static final String ID = "db";
+    public static final String ID = "db";
 
-    private static final String PATH = "/api/v1/clusters/" + ID;
+    /** The cluster's path in the API. */
+    public static final String PATH = "/api/v1/clusters/" + ID;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 

@@ -5,6 +5,7 @@ import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,10 @@ public final class DatabaseNodes {
         settings.put("server.port", ports.agent(number));
         settings.put("holdfast.agent.postgres.port", ports.database(number));
         settings.put("holdfast.agent.postgres.password", secrets.get(Secrets.DATABASE));
+        if (Files.notExists(data.file(Layout.databaseNode(number)).resolve("data"))) {
+            // A new standby gets the cluster's parameters only after its first start, and this one needs a restart.
+            settings.put("holdfast.agent.postgres.parameters.archive_mode", "on");
+        }
         return settings;
     }
 

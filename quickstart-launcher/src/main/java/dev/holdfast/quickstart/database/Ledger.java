@@ -13,13 +13,15 @@ import java.util.BitSet;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Writes 20 rows per second to the sample database through the gateway, and tracks which ones were acknowledged. After
- * a write outage, it prints the duration and verifies that every acknowledged row still exists.
+ * a write outage, it logs the duration and verifies that every acknowledged row still exists.
  */
-public final class Ledger {
+public final class Ledger implements Runnable {
 
     /** The password is passed in the environment, so that process lists do not show it. */
     static final String PASSWORD_VARIABLE = "LEDGER_PASSWORD";
@@ -39,10 +41,30 @@ public final class Ledger {
     private final PGSimpleDataSource database = new PGSimpleDataSource();
     private final UUID runId = UUID.randomUUID();
     private final BitSet acknowledged = new BitSet();
+    private final AtomicInteger acknowledgedWrites = new AtomicInteger();
+    private final Consumer<String> log;
     private int next;
+    private int lostRows;
+    private Duration longestPause = Duration.ZERO;
     private long lastWriteAt = System.nanoTime();
 
-    private Ledger(int port, String password) {
+    /**
+     * What a ledger has seen.
+     *
+     * @param unacknowledged writes that failed, or whose outcome is unknown
+     * @param lost acknowledged rows that were missing later
+     * @param longestPause the longest time between two writes
+     */
+    public record Result(int acknowledged, int unacknowledged, int lost, Duration longestPause) {}
+
+    /**
+     * Creates a ledger that does not write until it is run.
+     *
+     * @param port the gateway's read-write listener
+     * @param log receives a line for each error and outage
+     */
+    public Ledger(int port, String password, Consumer<String> log) {
+        this.log = log;
         database.setServerNames(new String[] {"127.0.0.1"});
         database.setPortNumbers(new int[] {port});
         database.setDatabaseName(DatabaseCluster.APPLICATION);
@@ -53,18 +75,40 @@ public final class Ledger {
         database.setApplicationName("ledger");
     }
 
-    /**
-     * Runs the ledger. The argument is the port of the gateway's read-write listener.
-     *
-     * @throws InterruptedException if the main thread is interrupted between two writes. Database errors are printed
-     *     and retried
-     */
-    public static void main(String[] arguments) throws InterruptedException {
+    /** Runs the ledger. The argument is the port of the gateway's read-write listener. */
+    public static void main(String[] arguments) {
         if (arguments.length != 1) {
             System.err.println("usage: Ledger PORT");
             System.exit(2);
         }
-        new Ledger(Integer.parseInt(arguments[0]), System.getenv(PASSWORD_VARIABLE)).writeForever();
+        new Ledger(Integer.parseInt(arguments[0]), System.getenv(PASSWORD_VARIABLE), Ledger::print).run();
+    }
+
+    /** Writes until the thread is interrupted. Database errors are logged and retried. */
+    @Override
+    public void run() {
+        try {
+            writeForever();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the number of acknowledged writes so far. Thread-safe. */
+    public int acknowledgedWrites() {
+        return acknowledgedWrites.get();
+    }
+
+    /**
+     * Looks for every acknowledged row once more. Call it after {@link #run} has returned.
+     *
+     * @throws SQLException if the rows cannot be read
+     */
+    public Result verify() throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            verifyRows(connection);
+        }
+        return new Result(acknowledgedWrites(), next - acknowledgedWrites(), lostRows, longestPause);
     }
 
     private void writeForever() throws InterruptedException {
@@ -77,7 +121,7 @@ public final class Ledger {
             } catch (SQLException e) {
                 if (!lastError.equals(e.getMessage())) {
                     lastError = String.valueOf(e.getMessage());
-                    print("write failed: " + lastError.lines().findFirst().orElse(""));
+                    log.accept("write failed: " + lastError.lines().findFirst().orElse(""));
                 }
                 sleep(RETRY_DELAY);
             }
@@ -104,15 +148,20 @@ public final class Ledger {
                 insert.executeUpdate();
                 if (insert.getWarnings() == null) {
                     acknowledged.set(number);
+                    acknowledgedWrites.incrementAndGet();
                 } else {
                     // For example, the wait for standbys was canceled, so the row may exist on only one node.
-                    print("commit returned a warning and is not counted: "
+                    log.accept("commit returned a warning and is not counted: "
                             + insert.getWarnings().getMessage());
                     insert.clearWarnings();
                 }
                 Duration gap = Duration.ofNanos(System.nanoTime() - lastWriteAt);
+                if (number > 0 && gap.compareTo(longestPause) > 0) {
+                    longestPause = gap;
+                }
                 if (number > 0 && (number == first || gap.compareTo(MIN_REPORTED_OUTAGE) > 0)) {
-                    print("writes were unavailable for %d ms; %s".formatted(gap.toMillis(), verifyRows(connection)));
+                    log.accept(
+                            "writes were unavailable for %d ms; %s".formatted(gap.toMillis(), verifyRows(connection)));
                 }
                 lastWriteAt = System.nanoTime();
                 sleep(WRITE_INTERVAL);
@@ -136,6 +185,7 @@ public final class Ledger {
         }
         // A loss is reported once, so that the rows that a restore discarded do not count against a later failover.
         acknowledged.andNot(missing);
+        lostRows += missing.cardinality();
         return "%d acknowledged rows ARE MISSING, from row %d to row %d"
                 .formatted(missing.cardinality(), missing.nextSetBit(0), missing.length() - 1);
     }

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Defines the processes of the sample nodes, which are spread over two zones. */
+/** Defines the processes of the sample nodes, which are spread over three zones. */
 public final class SampleNodes {
 
-    public static final List<String> ZONES = List.of("a", "b");
+    public static final List<String> ZONES = List.of("a", "b", "c");
 
     /** Slightly longer than a node's drain timeout. */
     private static final Duration STOP_GRACE = Duration.ofSeconds(12);

@@ -31,6 +31,11 @@ public record Ports(int offset) {
         }
     }
 
+    /** Returns the ports of the quickstart whose control API has this port. */
+    public static Ports withGatewayControl(int port) {
+        return new Ports(port - new Ports(0).gatewayControl());
+    }
+
     public int gateway() {
         return 8080 + offset;
     }

@@ -7,13 +7,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Records the running processes on disk. {@code processes.json} is for users and tests. A second file holds the start
  * times, with which a later launcher detects reused PIDs.
  */
-final class ProcessTable {
+public final class ProcessTable {
+
+    private static final String PROCESSES_FILE = "processes.json";
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.ALWAYS))
@@ -23,8 +28,18 @@ final class ProcessTable {
     private final Path startTimes;
 
     ProcessTable(QuickstartDirectory data) {
-        this.processes = data.file("processes.json");
+        this.processes = data.file(PROCESSES_FILE);
         this.startTimes = data.file("process-start-times.json");
+    }
+
+    /**
+     * Returns the PID of each running process by its name. Does not lock the data directory.
+     *
+     * @throws IOException if the directory has no readable {@code processes.json}
+     */
+    public static Map<String, Long> readPids(Path dataDirectory) throws IOException {
+        return Stream.of(JSON.readValue(Files.readString(dataDirectory.resolve(PROCESSES_FILE)), ProcessEntry[].class))
+                .collect(Collectors.toMap(ProcessEntry::name, ProcessEntry::pid));
     }
 
     /** Replaces both files, each atomically. */

@@ -9,12 +9,15 @@ import java.util.List;
  *
  * @param regions 1 or 2; with 2, each region has its own gateway and host, behind a global gateway
  * @param database whether the PostgreSQL cluster is included
- * @param compact whether this is the default topology: all services in one JVM, one observer and two sample nodes
+ * @param compact whether this is the default topology: all services in one JVM, one observer and a sample node in each zone
  * @param haStore whether the store is a cluster of three nodes, which are located like the observers
  */
 public record Layout(int regions, boolean database, boolean compact, boolean haStore) {
 
     public static final int MAX_REGIONS = 2;
+
+    /** The name of the default topology's data directory. */
+    public static final String DEFAULT_DIRECTORY = ".holdfast";
 
     public Layout {
         if (regions < 1 || regions > MAX_REGIONS) {
@@ -28,7 +31,7 @@ public record Layout(int regions, boolean database, boolean compact, boolean haS
 
     /** The number of sample nodes, if there is one region. */
     public int sampleNodeCount() {
-        return compact ? 2 : Ports.SAMPLE_NODES;
+        return compact ? 3 : Ports.SAMPLE_NODES;
     }
 
     /** The command that starts this topology. */
@@ -38,7 +41,7 @@ public record Layout(int regions, boolean database, boolean compact, boolean haS
 
     /** The name of the data directory in the repository, unless the user chooses another. */
     public String defaultDirectory() {
-        return ".holdfast" + (compact ? "" : "-regions-" + regions) + (haStore ? "-ha-store" : "");
+        return DEFAULT_DIRECTORY + (compact ? "" : "-regions-" + regions) + (haStore ? "-ha-store" : "");
     }
 
     public boolean isMultiRegion() {

@@ -109,9 +109,9 @@ public final class RestartHookServer implements AutoCloseable {
         return BEARER + token;
     }
 
-    /** Returns the URL with which a user restarts one node. */
-    public static String url(int port, String node, String token) {
-        return url(port).replace("{node}", node) + QUERY + token;
+    /** Returns the URL that starts a process unless it is running. */
+    public static URI startUrl(int port, String process, String token) {
+        return URI.create("http://127.0.0.1:" + port + "/processes/" + process + "/start" + QUERY + token);
     }
 
     @Override

@@ -61,14 +61,16 @@ public final class SampleCluster {
     }
 
     /**
-     * Declares missing resources, and otherwise only updates addresses.
+     * Declares missing resources, and otherwise only updates zones and addresses.
      *
      * @throws IOException if the API is unavailable, or rejects the region or the cluster
      * @throws InterruptedException if interrupted during a request; either may have been declared
      */
     public void declare(int nodeCount) throws IOException, InterruptedException {
-        api.putIfAbsent(
-                REGION_PATH, JSON.valueToTree(Map.of("displayName", "This machine", "zones", SampleNodes.ZONES)));
+        api.putOrUpdate(
+                REGION_PATH,
+                JSON.valueToTree(Map.of("displayName", "This machine", "zones", SampleNodes.ZONES)),
+                SampleCluster::addMissingZones);
         api.putOrUpdate(CLUSTER_PATH, clusterDeclaration(nodeCount), this::updateAddresses);
     }
 
@@ -163,6 +165,13 @@ public final class SampleCluster {
                     .put("address", nodeAddress(number));
         }
         return cluster;
+    }
+
+    /** The region of version 0.1.0 has two zones. Its nodes stay there, but a new database needs all three. */
+    private static void addMissingZones(ObjectNode region) {
+        ArrayNode zones = region.withArrayProperty("zones");
+        List<String> declared = zones.valueStream().map(JsonNode::asString).toList();
+        SampleNodes.ZONES.stream().filter(zone -> !declared.contains(zone)).forEach(zones::add);
     }
 
     private void updateAddresses(ObjectNode declaration) {

@@ -166,7 +166,7 @@ public final class Services {
                 CONTROL_PLANE,
                 ports.region(),
                 runtime.controlPlaneCommand(CONTROL_PLANE, settings),
-                storeEnvironment,
+                withHostName(storeEnvironment),
                 data.logFile(CONTROL_PLANE),
                 ReadinessProbe.allOf(probes),
                 true,
@@ -306,8 +306,15 @@ public final class Services {
 
     private Map<String, String> environment(Launch launch) throws IOException {
         boolean usesStore = List.of(REGION, HEALTH, FAILOVER).contains(launch.service());
-        Map<String, String> environment = new HashMap<>(usesStore ? storeEnvironment : Map.of());
+        Map<String, String> environment = withHostName(usesStore ? storeEnvironment : Map.of());
         environment.put("SPRING_APPLICATION_JSON", JSON.writeValueAsString(settings(launch)));
+        return environment;
+    }
+
+    /** Services identify their machine by this variable, which most shells do not export. */
+    private static Map<String, String> withHostName(Map<String, String> variables) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put("HOSTNAME", "localhost");
         return environment;
     }
 

@@ -218,12 +218,17 @@ public final class RunningQuickstart implements AutoCloseable {
         return "http://127.0.0.1:" + ports.regionalGateway(number);
     }
 
+    /** Returns the lines that the quickstart prints when it is ready. */
+    List<String> closingMessage() {
+        await("the closing message is printed")
+                .until(() -> output.stream().anyMatch(line -> line.startsWith("Ctrl-C")));
+        return List.copyOf(output);
+    }
+
     /** Returns the commands that the quickstart prints for users to paste into a terminal. */
     List<String> suggestedCommands() {
-        await("the suggested commands are printed")
-                .until(() -> output.stream().anyMatch(line -> line.startsWith("Ctrl-C")));
-        return output.stream()
-                .filter(line -> line.startsWith("     "))
+        return closingMessage().stream()
+                .filter(line -> line.startsWith(" "))
                 .map(String::strip)
                 .toList();
     }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /**
  * Resolves {@link RunningQuickstart} parameters to one quickstart with the default topology, shared by all test classes.
  *
- * <p>It has the region {@code local} (zones {@code a} and {@code b}), the observer {@code health-1}, and the clusters
- * {@code sample} ({@code node-1}, {@code node-2}) and {@code db} ({@code db-1} to {@code db-3}). Any database node may
- * be the primary. Tests must leave both clusters working.
+ * <p>It has the region {@code local} (zones {@code a} to {@code c}), the observer {@code health-1}, and the clusters
+ * {@code sample} ({@code node-1} to {@code node-3}) and {@code db} ({@code db-1} to {@code db-3}), with one node in each
+ * zone. Any database node may be the primary. Tests must leave both clusters working.
  */
 final class DefaultQuickstart implements ParameterResolver {
 

@@ -55,7 +55,6 @@ class GettingStartedIT {
                             + localize(tutorial.script(
                                     "Copy your database",
                                     "Put your application behind the gateway",
-                                    "Take a backup",
                                     "Write the plans",
                                     "Run the drills"))));
 
@@ -73,7 +72,7 @@ class GettingStartedIT {
 
     @Test
     @Order(2)
-    void quickstartPageShowsAFailover() throws Exception {
+    void quickstartPageShowsTheStatusAndAFailover() throws Exception {
         GuidePage page = GuidePage.read("getting-started/quickstart");
         Shell shell = new Shell(Map.of());
         DatabaseControl database = new DatabaseControl(quickstart.control());
@@ -81,18 +80,9 @@ class GettingStartedIT {
         String primary = database.primaryNode();
 
         assertThat(shell.runBash(localize(page.blocks("sh").get(1)))).contains("PRIMARY");
-        assertThat(runUntil("node-2", page.script("Kill an HTTP node"))).contains("node-2");
-        String failover =
-                page.script("Fail over PostgreSQL").replace("db-1", primary).replace("tail -f", "tail -n 0 -f");
-        assertThat(runUntil("writes were unavailable", failover)).contains("acknowledged rows are present");
-        database.awaitPrimaryReplaced(primary, Installation.TIMEOUT);
-    }
-
-    /** Runs commands that a user would end with Ctrl-C, and returns the first line of their output that matches. */
-    private String runUntil(String pattern, String script) throws Exception {
-        return new Shell(Map.of())
-                .runBash("exec 3< <(exec timeout 60 bash -ec %s); trap \"kill $!\" EXIT; grep -m 1 -E %s <&3"
-                        .formatted(Shell.quote(localize(script)), Shell.quote(pattern)));
+        String demo = page.script("Run the demo").strip() + " --data-dir "
+                + Shell.quote(quickstart.data().toString());
+        assertThat(shell.run(demo)).contains("Sent SIGKILL to " + primary).endsWith("Nothing was lost.");
     }
 
     private String localize(String script) {
@@ -100,6 +90,6 @@ class GettingStartedIT {
             script = script.replace(":" + port, ":" + (port + ports.offset()));
         }
         String data = Shell.quote(quickstart.data().toString());
-        return script.replace(".holdfast/", data + "/").replace("./holdfast", "./holdfast --quickstart " + data);
+        return script.replace("./holdfast", "./holdfast --quickstart " + data);
     }
 }

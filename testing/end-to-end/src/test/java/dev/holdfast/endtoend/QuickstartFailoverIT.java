@@ -39,6 +39,7 @@ class QuickstartFailoverIT {
                         "gateway-service",
                         "node-1",
                         "node-2",
+                        "node-3",
                         "db-1",
                         "db-2",
                         "db-3",

@@ -2,15 +2,13 @@ package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import dev.holdfast.quickstart.port.Ports;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +39,9 @@ class QuickstartLifecycleIT {
                             "node-3",
                             "node-4");
             first.control().put("/api/v1/regions/elsewhere", "{\"zones\": [\"z\"]}");
+            // Version 0.1.0 declared two zones. The database of the next start needs the third.
+            first.control().patch("/api/v1/nodes/node-3", "{\"zone\": \"a\"}");
+            first.control().put("/api/v1/regions/local", "{\"zones\": [\"a\", \"b\"]}");
             List<ProcessHandle> running = first.launcher().descendants().toList();
             assertThat(running)
                     .extracting(ProcessHandle::pid)
@@ -64,6 +65,7 @@ class QuickstartLifecycleIT {
                     .isEqualTo("z");
             assertThat(second.processes()).containsKeys("db-1", "db-2", "db-3", "ledger");
             runSuggestedCommands(second);
+            runOperations(second);
             runOtherCommands(second);
             handleAlert(second);
             List<ProcessHandle> running = second.launcher().descendants().toList();
@@ -76,43 +78,32 @@ class QuickstartLifecycleIT {
 
     /** Runs the commands that the quickstart prints for users to paste into a terminal. */
     private static void runSuggestedCommands(RunningQuickstart quickstart) throws Exception {
-        List<String> lines = quickstart.suggestedCommands();
-        assertThat(lines).hasSize(18);
-        String setup = lines.get(0) + "\n";
-        assertThat(shell(setup + lines.get(1))).contains("Cluster db", "PRIMARY", "node-4");
-        String watchCommand = lines.get(2);
-        assertThat(watchCommand).startsWith("while sleep 0.2; do ").endsWith("; done");
-        assertThat(shell(watchCommand.replace("while sleep 0.2", "for time in 1 2 3")))
-                .contains("node-");
+        List<String> commands = quickstart.suggestedCommands();
+        Shell shell = new Shell(Map.of());
+        assertThat(commands).hasSize(3);
+        assertThat(shell.run(commands.get(0))).contains("Cluster db", "PRIMARY", "node-4");
+        assertThat(shell.run(commands.get(1))).doesNotContain("CRITICAL");
+        assertThat(shell.run(commands.get(2))).endsWith("Nothing was lost.");
+        awaitCompleted(quickstart, "AUTOMATIC_FAILOVER");
+    }
 
-        shell(lines.get(3));
-        await("the description shows that the node is unhealthy")
-                .atMost(Duration.ofSeconds(20))
-                .until(() -> shell(setup + lines.get(4)).matches("(?s).*\n +health: +UNHEALTHY\n.*"));
-        shell(lines.get(5));
-        await("the node is back in rotation")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> quickstart.control().isInRotation("node-1"));
-
-        assertThat(shellWhenAccepted(setup, lines.get(6))).containsPattern("node-4.*\n(.*\n)*operation/\\S+ SUCCEEDED");
-
-        shell(lines.get(7).replace("tail -f", "test -f"));
-        assertThat(shellWhenAccepted(setup, lines.get(8))).contains("COMPLETED", "data loss: no acknowledged write");
+    /** Requires the failover of the demo. */
+    private static void runOperations(RunningQuickstart quickstart) throws Exception {
+        assertThat(runWhenAccepted(quickstart, "restart sample --wait"))
+                .containsPattern("node-4.*\n(.*\n)*operation/\\S+ SUCCEEDED");
+        assertThat(runWhenAccepted(quickstart, "switchover db --wait")).contains("COMPLETED", "data loss: None");
         awaitCompleted(quickstart, "SWITCHOVER");
 
-        shell(setup + lines.get(9));
-        awaitCompleted(quickstart, "AUTOMATIC_FAILOVER");
-        assertThat(shell(setup + lines.get(10))).contains("SWITCHOVER", "AUTOMATIC_FAILOVER");
-
+        HoldfastCommand holdfast = new HoldfastCommand(quickstart);
+        assertThat(holdfast.run("describe node node-1")).containsPattern("\n +health: +HEALTHY\n");
+        assertThat(holdfast.run("get failovers")).contains("SWITCHOVER", "AUTOMATIC_FAILOVER");
         quickstart.databaseControl().awaitHealthy(Duration.ofMinutes(2));
-        assertThat(shell(setup + lines.get(16))).contains("promote");
-        assertThat(shell(setup + lines.get(17))).contains("promote", "SUCCEEDED", "RTO INCONCLUSIVE");
-        // The target is two timelines after the backup, because of the preceding switchover and failover.
-        assertThat(shell(setup + String.join("\n", lines.subList(11, 16))))
-                .contains("Restored backup")
-                .endsWith("1000\n");
-        JsonNode restore = quickstart.control().get("/api/v1/restores").at("/items/0");
-        assertThat(restore.path("state").asString()).isEqualTo("SUCCEEDED");
+        assertThat(holdfast.run("runbook replace-primary")).contains("promote");
+        assertThat(runWhenAccepted(quickstart, "drill replace-primary --wait"))
+                .contains("promote", "SUCCEEDED", "RTO INCONCLUSIVE");
+        // The target is two timelines after the backup, because of the preceding failover and switchover.
+        assertThat(runWhenAccepted(quickstart, "restore db --confirm db --wait"))
+                .contains("Restored backup");
     }
 
     /** Runs the commands that start work and are not among the suggestions, and applies every example as it is. */
@@ -177,25 +168,14 @@ class QuickstartLifecycleIT {
                             .path(0);
                     return latest.path("kind").asString().equals(kind)
                             && latest.path("state").asString().equals("COMPLETED")
-                            && latest.path("dataLossSummary").asString().equals("no acknowledged write");
+                            && latest.path("dataLossSummary").asString().equals("None");
                 });
     }
 
     /** Repeats a command while the API rejects it (exit code 3), as it does until the previous step has settled. */
-    private static String shellWhenAccepted(String setup, String line) throws IOException, InterruptedException {
-        return shell(
-                setup + "until " + line + "; do [ $? = 3 ] && [ $((tries += 1)) -lt 30 ] || exit 1; sleep 1; done");
-    }
-
-    private static String shell(String line) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder("/bin/sh", "-c", line)
-                .redirectErrorStream(true)
-                .start();
-        String output = assertTimeoutPreemptively(
-                Duration.ofMinutes(3),
-                () -> new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8),
-                line);
-        assertThat(process.waitFor()).as(line + " printed " + output).isZero();
-        return output;
+    private static String runWhenAccepted(RunningQuickstart quickstart, String arguments) throws Exception {
+        return new Shell(quickstart.control().commandEnvironment(), Duration.ofMinutes(3))
+                .run("until ./holdfast " + arguments
+                        + " 2>&1; do [ $? = 3 ] && [ $((tries += 1)) -lt 30 ] || exit 1; sleep 1; done");
     }
 }
