@@ -6401,6 +6401,52 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "health-service"
+  /api/v1/nodes/{id}/log:
+    get:
+      tags:
+      - "PostgreSQL"
+      summary: "Get the server log"
+      description: "Returns the last lines of a PostgreSQL node's log, even if its server is stopped. Requires the scope `admin`, because the log contains SQL statements and data."
+      operationId: "getServerLog"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "db-1"
+      - name: "lines"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of lines."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ServerLogView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
   /api/v1/nodes/{id}/maintenance:
     post:
       tags:
@@ -9667,7 +9713,7 @@ components:
           description: "Affected resource, by `region`, `cluster`, `node`, `plan` or `component`."
         summary:
           type: "string"
-          description: "Description of the condition when the alert fired."
+          description: "Description of the condition when the alert fired. In a notification of a resolved alert, a statement that it has resolved."
         clusterLabels:
           type: "object"
           additionalProperties:
@@ -12894,7 +12940,7 @@ components:
           description: "End time. Absent until it has ended."
         dataLossSummary:
           type: "string"
-          description: "Human-readable data loss, or its upper bound until the former primary rejoins."
+          description: "Human-readable data loss, or its upper bound until the former primary rejoins. `None` if no acknowledged write was lost."
         dataLoss:
           type: "array"
           items:
@@ -18885,6 +18931,23 @@ components:
           type: "boolean"
           description: "Whether it proceeds even if failover slots are lost. Absent means `false`."
       description: "A switchover that an operator has scheduled."
+    ServerLogView:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID."
+        lines:
+          type: "array"
+          items:
+            type: "string"
+          description: "The last lines, oldest first, from at most 256 KiB of the log. Tabs are replaced with spaces, and other control characters with U+FFFD. Empty if the server has never started."
+        warning:
+          type: "string"
+          description: "Reason that the latest messages are missing. Absent if they are included."
+      description: "The end of a PostgreSQL node's server log."
     ServerRestartRequest:
       type: "object"
       properties:

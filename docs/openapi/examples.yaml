@@ -114,6 +114,7 @@ operations:
   getPrimaryState: {path: {id: db}}
   getPublishedEndpoints: {path: {id: db}}
   getReplicationLag: {path: {id: db}}
+  getServerLog: {path: {id: db-1}}
   reloadConfigurationFiles: {path: {id: db}}
   resumeAutomaticFailover: {path: {id: db}}
 

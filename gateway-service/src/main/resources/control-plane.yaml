@@ -37,7 +37,7 @@ springdoc:
     path: /v3/api-docs/gateway-service
   swagger-ui:
     path: /swagger-ui.html
-    url: /v3/api-docs
+    url: /v3/api-docs/swagger-ui
     disable-swagger-default-url: true
     persist-authorization: false
     oauth:

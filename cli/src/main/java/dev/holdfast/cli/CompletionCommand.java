@@ -7,9 +7,11 @@ import picocli.CommandLine.Command;
 
 /** Prints the shell completion script. */
 @Command(
-        name = "completion",
+        name = CompletionCommand.NAME,
         description = "Print a completion script for bash and zsh. Load it with `source <(holdfast completion)`.")
 final class CompletionCommand implements Runnable {
+
+    static final String NAME = "completion";
 
     private final CommandLine root;
     private final Terminal terminal;

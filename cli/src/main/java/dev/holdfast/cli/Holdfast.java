@@ -3,6 +3,7 @@ package dev.holdfast.cli;
 import dev.holdfast.cli.action.ApproveCommand;
 import dev.holdfast.cli.action.BackupCommand;
 import dev.holdfast.cli.action.CancelCommand;
+import dev.holdfast.cli.action.DegradeCommand;
 import dev.holdfast.cli.action.DiscardCommand;
 import dev.holdfast.cli.action.DrainCommand;
 import dev.holdfast.cli.action.DrillCommand;
@@ -18,6 +19,7 @@ import dev.holdfast.cli.action.RestoreCommand;
 import dev.holdfast.cli.action.ResumeCommand;
 import dev.holdfast.cli.action.SnapshotCommand;
 import dev.holdfast.cli.action.SwitchoverCommand;
+import dev.holdfast.cli.action.UnblockCommand;
 import dev.holdfast.cli.action.UpgradeCommand;
 import dev.holdfast.cli.action.VerifyCommand;
 import dev.holdfast.cli.action.WaitCommand;
@@ -35,6 +37,7 @@ import dev.holdfast.cli.output.Terminal;
 import dev.holdfast.cli.resource.DeleteCommand;
 import dev.holdfast.cli.resource.DescribeCommand;
 import dev.holdfast.cli.resource.GetCommand;
+import dev.holdfast.cli.resource.LogsCommand;
 import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.resource.RunbookCommand;
 import dev.holdfast.cli.session.Converters;
@@ -53,13 +56,17 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
@@ -72,6 +79,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         footer = "%nRun `holdfast COMMAND --help` for the options of a command.")
 public final class Holdfast {
+
+    /** The commands for one kind of task. */
+    record Group(String title, List<Object> commands) {
+
+        List<String> names() {
+            return commands.stream().map(Holdfast::nameOf).toList();
+        }
+    }
 
     private static final int HELP_WIDTH = 110;
 
@@ -112,21 +127,24 @@ public final class Holdfast {
 
     /**
      * Creates the parser. It has only the commands that the arguments name, because picocli's inspection of all commands
-     * would take most of the startup time. Without such a name it has all of them, as help and completion require.
+     * would take most of the startup time. For help and completion, it has all of them.
      */
     static CommandLine commandLine(Environment environment, String... arguments) {
         Holdfast holdfast = new Holdfast(new Session(environment));
         CommandLine root = new CommandLine(holdfast);
         Terminal terminal = environment.terminal();
         List<String> words = List.of(arguments);
-        List<Object> commands = holdfast.commands();
+        List<Group> groups = holdfast.groups(root);
+        List<Object> commands =
+                groups.stream().flatMap(group -> group.commands().stream()).toList();
         List<Object> named = commands.stream()
                 .filter(command -> words.contains(nameOf(command)))
                 .toList();
-        (named.isEmpty() ? commands : named).forEach(root::addSubcommand);
+        (named.isEmpty() || words.contains(CompletionCommand.NAME) ? commands : named).forEach(root::addSubcommand);
         addBelow(root, RolloutCommand.NAME, () -> RolloutCommand.subcommands(holdfast.session));
         addBelow(root, TokenCommand.NAME, () -> TokenCommand.subcommands(holdfast.session));
-        root.addSubcommand(new CompletionCommand(root, terminal));
+        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> listCommands(help, groups));
         return root.registerConverter(Duration.class, Converters::parseDuration)
                 .registerConverter(Instant.class, Converters::parseTime)
                 .registerConverter(ResourceKind.class, ResourceKind::parse)
@@ -136,7 +154,7 @@ public final class Holdfast {
                 .setUsageHelpLongOptionsMaxWidth(HELP_WIDTH / 4)
                 .setOut(terminal.out())
                 .setParameterExceptionHandler((error, _) -> reportUsage(terminal, error))
-                .setExecutionExceptionHandler((error, _, _) -> reportFailure(terminal, error));
+                .setExecutionExceptionHandler((error, command, _) -> reportFailure(terminal, command, error));
     }
 
     private static void addBelow(CommandLine root, String name, Supplier<List<Object>> subcommands) {
@@ -151,49 +169,87 @@ public final class Holdfast {
                 .name();
     }
 
-    private List<Object> commands() {
+    /** Returns all commands, in the order of the help and the command reference. */
+    List<Group> groups(CommandLine root) {
         return List.of(
-                new StatusCommand(session),
-                new DoctorCommand(session),
-                new PostmortemCommand(session),
-                new StoreCommand(session),
-                new GetCommand(session),
-                new DescribeCommand(session),
-                new EventsCommand(session),
-                new ApplyCommand(session),
-                new DiffCommand(session),
-                new DeleteCommand(session),
-                new SwitchoverCommand(session),
-                new FailoverCommand(session),
-                new PauseCommand(session),
-                new ResumeCommand(session),
-                new DeployCommand(session),
-                new RolloutCommand(),
-                new DrainCommand(session),
-                new MaintenanceCommand(session),
-                new EnableCommand(session),
-                new RestartCommand(session),
-                new EvacuateCommand(session),
-                new FailbackCommand(session),
-                new BackupCommand(session),
-                new SnapshotCommand(session),
-                new VerifyCommand(session),
-                new RestoreCommand(session),
-                new UpgradeCommand(session),
-                new DrillCommand(session),
-                new ExecuteCommand(session),
-                new RunbookCommand(session),
-                new AcknowledgeCommand(session),
-                new SilenceCommand(session),
-                new TestReceiverCommand(session),
-                new WaitCommand(session),
-                new ApproveCommand(session),
-                new DiscardCommand(session),
-                new CancelCommand(session),
-                new TokenCommand(),
-                new LoginCommand(session),
-                new LogoutCommand(session),
-                new VersionCommand(session));
+                group(
+                        "Inspect",
+                        new StatusCommand(session),
+                        new DoctorCommand(session),
+                        new GetCommand(session),
+                        new DescribeCommand(session),
+                        new LogsCommand(session),
+                        new EventsCommand(session),
+                        new StoreCommand(session),
+                        new PostmortemCommand(session)),
+                group(
+                        "Declare resources",
+                        new ApplyCommand(session),
+                        new DiffCommand(session),
+                        new DeleteCommand(session)),
+                group(
+                        "Replace a primary",
+                        new SwitchoverCommand(session),
+                        new FailoverCommand(session),
+                        new PauseCommand(session),
+                        new ResumeCommand(session),
+                        new UnblockCommand(session),
+                        new DegradeCommand(session)),
+                group(
+                        "Maintain nodes and databases",
+                        new DrainCommand(session),
+                        new MaintenanceCommand(session),
+                        new EnableCommand(session),
+                        new RestartCommand(session),
+                        new UpgradeCommand(session)),
+                group(
+                        "Back up and restore",
+                        new BackupCommand(session),
+                        new SnapshotCommand(session),
+                        new VerifyCommand(session),
+                        new RestoreCommand(session),
+                        new DiscardCommand(session)),
+                group("Deploy applications", new DeployCommand(session), new RolloutCommand()),
+                group(
+                        "Recover from a disaster",
+                        new EvacuateCommand(session),
+                        new FailbackCommand(session),
+                        new DrillCommand(session),
+                        new ExecuteCommand(session),
+                        new RunbookCommand(session)),
+                group(
+                        "Handle alerts",
+                        new AcknowledgeCommand(session),
+                        new SilenceCommand(session),
+                        new TestReceiverCommand(session)),
+                group(
+                        "Follow and control operations",
+                        new WaitCommand(session),
+                        new ApproveCommand(session),
+                        new CancelCommand(session)),
+                group(
+                        "Access and setup",
+                        new LoginCommand(session),
+                        new LogoutCommand(session),
+                        new TokenCommand(),
+                        new VersionCommand(session),
+                        new CompletionCommand(root, session.terminal())));
+    }
+
+    private static Group group(String title, Object... commands) {
+        return new Group(title, List.of(commands));
+    }
+
+    private static String listCommands(Help help, List<Group> groups) {
+        StringBuilder text = new StringBuilder();
+        for (Group group : groups) {
+            Map<String, Help> commands = new LinkedHashMap<>(help.subcommands());
+            commands.keySet().retainAll(group.names());
+            if (!commands.isEmpty()) {
+                text.append(help.createHeading("%n%s:%n", group.title())).append(help.commandList(commands));
+            }
+        }
+        return text.toString();
     }
 
     private static int reportUsage(Terminal terminal, ParameterException error) {
@@ -207,9 +263,9 @@ public final class Holdfast {
         return ExitCode.USAGE.value();
     }
 
-    private static int reportFailure(Terminal terminal, Exception error) {
+    private static int reportFailure(Terminal terminal, CommandLine command, Exception error) {
         if (error instanceof CommandException expected) {
-            terminal.note("error: " + expected.getMessage());
+            terminal.note("error: " + new OptionNames(command.getCommandSpec()).translate(expected.getMessage()));
             return expected.exitCode().value();
         }
         StringWriter trace = new StringWriter();

@@ -11,6 +11,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -35,7 +36,7 @@ class CommandReferenceTest {
     /** A line of a code block, up to a comment, a pipe or a redirection. */
     private static final Pattern EXAMPLE = Pattern.compile("(?m)^(?:\\$ |#   )?(?:\\./)?holdfast ([^#|<>\\n]+)");
 
-    private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|\\S+");
+    private static final Pattern ARGUMENT = Pattern.compile("(['\"])(.*?)\\1|\\S+");
 
     @RegisterExtension
     final TestRun cli = new TestRun();
@@ -58,6 +59,22 @@ class CommandReferenceTest {
     }
 
     @Test
+    void helpGroupsEveryCommandByTask() {
+        String help = cli.run("--help").assertExit(ExitCode.OK).out();
+
+        assertThat(help)
+                .containsSubsequence("\nInspect:\n  status ", "\n  logs ", "\nBack up and restore:\n  backup ")
+                .doesNotContain("Commands:");
+        assertThat(commandLine().getSubcommands().keySet())
+                .allSatisfy(name -> assertThat(help).containsOnlyOnce("\n  " + name + " "));
+    }
+
+    @Test
+    void completionKnowsTheOtherCommands() {
+        assertThat(cli.run("completion").assertExit(ExitCode.OK).out()).contains("switchover", "--allow-data-loss");
+    }
+
+    @Test
     void documentedCommandLinesAreValid() throws IOException {
         List<String> examples = new ArrayList<>();
         for (String start : List.of("README.md", "docs", "examples")) {
@@ -76,7 +93,7 @@ class CommandReferenceTest {
     private static String[] split(String arguments) {
         return ARGUMENT.matcher(arguments)
                 .results()
-                .map(match -> Objects.requireNonNullElse(match.group(1), match.group()))
+                .map(match -> Objects.requireNonNullElse(match.group(2), match.group()))
                 .toArray(String[]::new);
     }
 
@@ -97,24 +114,28 @@ class CommandReferenceTest {
         }
         CommandLine root = commandLine();
         page.append("\n## Options of every command\n").append(arguments(root.getCommandSpec()));
-        appendSubcommands(root, page);
+        for (Holdfast.Group group : root.<Holdfast>getCommand().groups(root)) {
+            page.append("\n## ").append(group.title()).append('\n');
+            appendCommands(
+                    group.names().stream().map(root.getSubcommands()::get).toList(), page);
+        }
         return page.toString();
     }
 
-    private static void appendSubcommands(CommandLine parent, StringBuilder page) {
-        parent.getSubcommands().values().forEach(command -> {
+    private static void appendCommands(Collection<CommandLine> commands, StringBuilder page) {
+        commands.forEach(command -> {
             CommandSpec spec = command.getCommandSpec();
             String parameters = spec.positionalParameters().stream()
                     .map(parameter ->
                             parameter.required() ? " " + parameter.paramLabel() : " [" + parameter.paramLabel() + "]")
                     .collect(Collectors.joining());
-            page.append("\n## `%s%s`\n\n%s\n"
+            page.append("\n### `%s%s`\n\n%s\n"
                             .formatted(
                                     spec.qualifiedName(),
                                     parameters,
                                     escape(String.join(" ", spec.usageMessage().description()))))
                     .append(arguments(spec));
-            appendSubcommands(command, page);
+            appendCommands(command.getSubcommands().values(), page);
         });
     }
 

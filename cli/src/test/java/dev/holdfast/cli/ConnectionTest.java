@@ -167,10 +167,36 @@ class ConnectionTest {
 
         assertThat(cli.run("switchover db").err()).isEqualTo("""
                 error: The document failed validation
-                  target: must be a node
-                  epoch: must be positive
+                  --to: must be a node
+                  --epoch: must be positive
                   (HTTP 422, validation-failed, trace abc)
                 """);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            drain n                      | /nodes/n/drain      | timeout        | x                 | --drain-timeout: x
+            drain n                      | /nodes/n/drain      | reason         | use force=true    | --reason: use --force
+            restore db                   | /restores           | target.lsn     | x                 | --lsn: x
+            restore db                   | /restores           | cluster        | x                 | CLUSTER: x
+            restore db                   | /restores           | other          | use force=true    | other: use force=true
+            token create t --scope read  | /tokens             | allow.ports[1] | set clusterLabels | --allow-port: set --cluster-label
+            """)
+    void namesTheArgumentThatSetAnInvalidField(String command, String path, String field, String message, String line) {
+        cli.on(
+                "POST " + path,
+                422,
+                "{'title': 'Invalid', 'errors': [{'field': '%s', 'message': '%s'}]}".formatted(field, message));
+
+        assertThat(cli.run(command).err()).contains("\n  " + line + "\n");
+    }
+
+    @Test
+    void listsOnlyTheScopesOfStoredTokens() {
+        assertThat(cli.run("token create t --scope reed")
+                        .assertExit(ExitCode.USAGE)
+                        .err())
+                .contains("--scope", "[READ, OPERATE, ADMIN, HEARTBEAT]");
     }
 
     @ParameterizedTest

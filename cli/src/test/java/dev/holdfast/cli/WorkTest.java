@@ -31,6 +31,10 @@ class WorkTest {
             resume db                                  | /clusters/db/failover/resume  | {}
             pause --all --reason x                     | /failovers/pause              | {'reason':'x'}
             resume --all                               | /failovers/resume             | {}
+            unblock db --primary b                     | /clusters/db/failover/acknowledge?primary=b | {}
+            degrade db --reason x                      | /clusters/db/failover/degrade | {'reason':'x'}
+            cancel --failover db                       | /clusters/db/failover/cancel  | {}
+            cancel --scheduled-switchover db           | /clusters/db/switchover/cancel | {}
             drain n --drain-timeout 2m --force         | /nodes/n/drain?force=true     | {'timeout':'2m'}
             enable n                                   | /nodes/n/enable               | {}
             restart web --node a,b --max-unavailable 2 | /clusters/web/rolling-restart | {'maxUnavailable':2,'nodes':['a','b']}

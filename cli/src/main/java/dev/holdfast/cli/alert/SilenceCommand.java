@@ -107,8 +107,8 @@ public final class SilenceCommand extends ChangeCommand {
         return "silence/" + Json.text(response, "id") + " created; it ends at " + Json.text(response, "endsAt")
                 + (response.hasNonNull("repeatEvery")
                         ? ", and repeats every "
-                                + Converters.formatDuration(
-                                        Converters.parseDuration(Json.text(response, "repeatEvery")))
+                                + Converters.formatDuration(Converters.parseDuration(
+                                        response.path("repeatEvery").asString()))
                         : "")
                 + describeMatches(response);
     }

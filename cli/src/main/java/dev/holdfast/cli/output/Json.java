@@ -1,7 +1,6 @@
 package dev.holdfast.cli.output;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -20,6 +19,9 @@ public final class Json {
 
     /** The API sends a duration in this form if it is not a whole number of milliseconds. */
     private static final Pattern ISO_DURATION = Pattern.compile("PT(\\d{1,9}H)?(\\d\\d?M)?\\d\\d?\\.\\d{1,9}S");
+
+    /** The API sends a duration in this form if it is not a whole number of seconds. */
+    private static final Pattern MILLISECONDS = Pattern.compile("\\d{4,15}ms");
 
     private Json() {}
 
@@ -53,6 +55,7 @@ public final class Json {
 
     /**
      * Returns a field as text: empty if it is absent, and separated by commas if it is an array or an object.
+     * Durations with fractions of a second are formatted for reading, and can no longer be parsed.
      *
      * @param path field names separated by slashes, such as {@code primary/phase}
      */
@@ -70,8 +73,9 @@ public final class Json {
                     .collect(Collectors.joining(", "));
         }
         String text = value.asString("");
-        return ISO_DURATION.matcher(text).matches()
-                ? String.format(Locale.ROOT, "%.3fs", Duration.parse(text).toMillis() / 1000.0)
-                : text;
+        if (MILLISECONDS.matcher(text).matches()) {
+            return Durations.format(Duration.ofMillis(Long.parseLong(text.replace("ms", ""))));
+        }
+        return ISO_DURATION.matcher(text).matches() ? Durations.format(Duration.parse(text)) : text;
     }
 }

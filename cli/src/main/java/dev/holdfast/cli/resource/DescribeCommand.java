@@ -50,7 +50,11 @@ public final class DescribeCommand implements Runnable {
         switch (kind) {
             case CLUSTER -> {
                 if (resource.at("/spec/type").asString("").equals("POSTGRESQL")) {
-                    add(resource, "failoverReadiness", () -> subresource("readiness"));
+                    if (resource.at("/status/primary").isObject()) {
+                        add(resource, "failoverReadiness", () -> subresource("readiness"));
+                    } else {
+                        add(resource, "bootstrap", () -> subresource("explain").path("next"));
+                    }
                 }
                 if (resource.at("/spec/backup").isObject()) {
                     add(resource, "backups", () -> subresource("backups"));

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,6 +31,14 @@ public final class TokenCommand {
 
     public static final String NAME = "token";
 
+    /** The scopes that a stored token can have. The others are for Holdfast's own processes. */
+    enum Scope {
+        READ,
+        OPERATE,
+        ADMIN,
+        HEARTBEAT
+    }
+
     /** Returns the commands to register below this one. */
     public static List<Object> subcommands(Session session) {
         return List.of(new Create(session), new ListTokens(session), new Revoke(session));
@@ -49,7 +56,7 @@ public final class TokenCommand {
                 split = ",",
                 paramLabel = "SCOPE",
                 description = "read, operate, admin or heartbeat.")
-        private List<String> scopes = new ArrayList<>();
+        private List<Scope> scopes = new ArrayList<>();
 
         @Option(
                 names = {"-l", "--cluster-label"},
@@ -98,7 +105,7 @@ public final class TokenCommand {
         @Override
         protected ObjectNode body() {
             ObjectNode body = Json.object().put("id", id).put("expiresIn", Converters.formatDuration(lifetime));
-            scopes.stream().map(scope -> scope.toUpperCase(Locale.ROOT)).forEach(body.putArray("scopes")::add);
+            scopes.stream().map(Scope::name).forEach(body.putArray("scopes")::add);
             labels.forEach(body.putObject("clusterLabels")::put);
             ObjectNode allow = body.putObject("allow");
             networks.forEach(allow.putArray("networks")::add);

@@ -182,7 +182,7 @@ public record PrimaryDecisionInput(
                 .filter(settings -> settings.bootstrap() == PostgresClusterSpec.Bootstrap.RESTORE)
                 .isPresent();
         return awaitsRestore && decision instanceof BootstrapDecision.Create
-                ? new BootstrapDecision.Wait("bootstrap is RESTORE; start one with POST /api/v1/restores")
+                ? new BootstrapDecision.Wait("bootstrap is RESTORE; start one with `holdfast restore CLUSTER`")
                 : decision;
     }
 

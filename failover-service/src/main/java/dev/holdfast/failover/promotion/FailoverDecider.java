@@ -154,7 +154,7 @@ public final class FailoverDecider {
         Rejection reason = new Rejection(
                 Rejection.Code.STALE_RECORD,
                 "the cluster was imported from a control-plane snapshot, which may be outdated; to adopt its current"
-                        + " primary, POST /api/v1/clusters/" + cluster + "/failover/acknowledge");
+                        + " primary, run `holdfast unblock " + cluster + "`");
         PrimaryRecord initial = PrimaryRecord.initial(lastKnownPrimary, 1, SyncQuorum.NONE, now);
         return InitialTransition.IMPORTED.apply(
                 initial.with(initial.primaryState().withConfirmed(false)), Optional.of(reason));
@@ -301,11 +301,12 @@ public final class FailoverDecider {
         return Optional.of(conditions)
                 .filter(current ->
                         current.hasPhaseLasted(current.policy().timing().promote()))
-                .map(current -> new Rejection(
-                        Rejection.Code.TOO_FEW_STANDBYS,
-                        "commits on " + current.primary() + " are blocked until the quorum "
-                                + current.primaryState().desired()
-                                + " follows it; restore a standby or POST …/failover/degrade"));
+                .map(
+                        current -> new Rejection(
+                                Rejection.Code.TOO_FEW_STANDBYS,
+                                "commits on " + current.primary() + " are blocked until the quorum "
+                                        + current.primaryState().desired()
+                                        + " follows it; start a standby, or accept writes without one with `holdfast degrade CLUSTER --reason TEXT`"));
     }
 
     /** Applies the changes that need no transition: blocked reason, quorum settings, lease and finished maintenance. */

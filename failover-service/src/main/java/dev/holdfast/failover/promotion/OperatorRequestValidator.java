@@ -135,8 +135,9 @@ final class OperatorRequestValidator {
                 .flatMap(running -> rejection(
                         Rejection.Code.OPERATION_IN_PROGRESS,
                         "only one operation can run at a time, and a switchover would fail the " + running.type()
-                                + " started by " + running.startedBy() + "; wait for /api/v1/operations/" + running.id()
-                                + " or cancel it. A failover is still possible"));
+                                + " started by " + running.startedBy() + "; run `holdfast wait operation "
+                                + running.id()
+                                + "`, or cancel it. A failover is still possible"));
     }
 
     /** The request of an operation can arrive after the operation was canceled. */

@@ -71,9 +71,7 @@ record FailoverReportController(ClusterStateStore store, AvailabilityHistory his
                 .filter(report -> report.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
-                        ProblemCode.FAILOVER_NOT_FOUND,
-                        "Failover " + id
-                                + " was not found in the journal; GET /api/v1/failovers lists the available reports."));
+                        ProblemCode.FAILOVER_NOT_FOUND, "Failover " + id + " was not found in the journal."));
     }
 
     private List<FailoverReport> reports(Optional<ClusterId> cluster) {

@@ -153,7 +153,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
         try {
             refresh();
             StoreRecord current = record.orElseThrow(() -> new ProblemException(
-                    ProblemCode.NO_PRIMARY, "The store has no primary yet; see GET /api/v1/store for the reason."));
+                    ProblemCode.NO_PRIMARY, "The store has no primary yet; `holdfast store` shows the reason."));
             StoreRecord next = applyRequest(current, template, write);
             if (!write.dryRun() && !next.equals(current) && !commit(next)) {
                 throw ProblemException.rejected(new Rejection(
@@ -166,7 +166,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
             throw new ProblemException(
                     ProblemCode.SERVICE_UNAVAILABLE,
                     "The consensus system is unavailable: " + e.getMessage()
-                            + ". Check GET /api/v1/store before you try again.");
+                            + ". Check `holdfast store` before you try again.");
         } finally {
             lock.unlock();
         }

@@ -9,6 +9,7 @@ import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.agent.LogResponse;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
@@ -59,6 +60,11 @@ class AgentStatusPollerTest {
 
         @Override
         public CommandResponse execute(AgentCommand command) {
+            throw new ResourceAccessException("agent is unreachable");
+        }
+
+        @Override
+        public LogResponse log(int lines) {
             throw new ResourceAccessException("agent is unreachable");
         }
 

@@ -9,6 +9,7 @@ import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.agent.LogResponse;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
@@ -71,6 +72,11 @@ class ConsistencyCheckerTest {
         @Override
         public CommandResponse execute(AgentCommand command) {
             throw new AssertionError("unexpected command");
+        }
+
+        @Override
+        public LogResponse log(int lines) {
+            throw new AssertionError("unexpected log request");
         }
 
         @Override

@@ -70,7 +70,7 @@ class OperationInvariantsTest {
                 assertThat(ended.state()).isEqualTo(OperationState.FAILED);
                 assertThat(ended.outcome().orElseThrow())
                         .contains(SimulatedCluster.node(number) + " is " + state)
-                        .contains("POST /api/v1/nodes/node-" + number + "/enable");
+                        .contains("`holdfast enable node-" + number + "`");
             }
         }
     }

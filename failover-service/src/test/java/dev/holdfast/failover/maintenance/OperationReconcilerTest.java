@@ -141,7 +141,7 @@ class OperationReconcilerTest {
         assertThat(ended.outcome().orElseThrow())
                 .contains("await-healthy of node-2 failed")
                 .contains("REFUSED connection refused")
-                .contains("POST /api/v1/nodes/node-2/enable")
+                .contains("`holdfast enable node-2`")
                 .contains("Unchanged: node-3, node-4.");
         assertThat(step(ended, "await-peers", 3).state()).isEqualTo(StepState.SKIPPED);
     }
@@ -251,7 +251,7 @@ class OperationReconcilerTest {
         for (int number = 1; number <= 2; number++) {
             reconcileUntil(simulation, reconciler, id, OperationState.WAITING_FOR_OPERATOR);
             assertThat(step(simulation.operation(id), "restart", number).detail())
-                    .contains("/api/v1/operations/" + id + "/confirm");
+                    .contains("`holdfast approve " + id + "`");
             simulation.confirm(id, "bob", Optional.of(node(number)));
         }
         assertThat(simulation.runUntilFinished(reconciler, id, TIMEOUT).state()).isEqualTo(OperationState.SUCCEEDED);
@@ -566,7 +566,7 @@ class OperationReconcilerTest {
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(ended.outcome().orElseThrow())
                 .contains("step kind levitate is not supported by this version")
-                .contains("POST /api/v1/nodes/node-1/enable");
+                .contains("`holdfast enable node-1`");
         assertThat(Duration.between(start, simulation.time.instant()))
                 .isBetween(Duration.ofMinutes(1), Duration.ofMinutes(4));
         assertThat(simulation

@@ -66,7 +66,7 @@ class FailoverApiTest extends FailoverApiTestBase {
         mvc.perform(withScope("read", get(path("/primary"))))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("no-primary"))
-                .andExpect(jsonPath("$.detail", containsString("/explain")));
+                .andExpect(jsonPath("$.detail", containsString("`holdfast describe cluster " + db + "`")));
         mvc.perform(withScope("read", get(path("/explain"))))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.primary").doesNotExist())
@@ -131,7 +131,7 @@ class FailoverApiTest extends FailoverApiTestBase {
                 .andExpect(jsonPath("$.startedBy").value("a-operate"))
                 .andExpect(jsonPath("$.formerPrimary").value(db + "-a"))
                 .andExpect(jsonPath("$.primary").value(db + "-c"))
-                .andExpect(jsonPath("$.dataLossSummary").value("no acknowledged write"))
+                .andExpect(jsonPath("$.dataLossSummary").value("None"))
                 .andExpect(jsonPath("$.outage").exists())
                 .andExpect(jsonPath("$.phases[0].name").value("fence"));
     }

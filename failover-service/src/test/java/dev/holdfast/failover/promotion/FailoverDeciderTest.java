@@ -62,6 +62,8 @@ class FailoverDeciderTest {
         FailoverDecision waiting = failoverScenario.decide();
         assertThat(waiting.hasChanges()).isFalse();
         assertThat(code(waiting.blockedReason())).contains(Rejection.Code.TOO_FEW_STANDBYS);
+        assertThat(waiting.blockedReason().orElseThrow().reason())
+                .isEqualTo("2 of the standbys [b, c] must be detached from the old primary (detached so far: [b])");
         failoverScenario.reportDetached(C, 1, 100);
         FailoverDecision decision = failoverScenario.decide();
         FencingToken token = decision.record().fencingToken();
@@ -124,7 +126,10 @@ class FailoverDeciderTest {
     void blocksWhenTooFewStandbysAreReachable() {
         FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
         failoverScenario.markUnreachable(C);
+
         assertBlocked(failoverScenario, Rejection.Code.TOO_FEW_STANDBYS);
+        assertThat(failoverScenario.record.blocked().orElseThrow().reason())
+                .endsWith("needs 2 of the standbys [b, c] to find every acknowledged write, but only 1 is ready");
         assertThat(failoverScenario.record.fencingToken().epoch()).isEqualTo(1);
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.gateway.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.openapi.OpenApiDocument;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.MediaType;
+import tools.jackson.databind.JsonNode;
 
 @Tag("integration")
 class ControlPortTest {
@@ -162,7 +164,34 @@ class ControlPortTest {
                 .exchange()
                 .expectBody()
                 .jsonPath("$.url")
-                .isEqualTo("/v3/api-docs");
+                .isEqualTo("/v3/api-docs/swagger-ui");
+    }
+
+    @Test
+    void swaggerUiOpensWithTenOperationsThatTheDocumentForClientsListsOnce() {
+        JsonNode document = HoldfastJson.jsonMapper().readTree(text("/v3/api-docs/swagger-ui"));
+        JsonNode forClients = HoldfastJson.jsonMapper().readTree(text("/v3/api-docs"));
+
+        assertThat(document.at("/tags/0/name").asString()).isEqualTo("Getting started");
+        assertThat(document.path("paths").findParents("operationId"))
+                .filteredOn(operation -> operation.path("tags").toString().contains("Getting started"))
+                .extracting(operation -> operation.path("operationId").asString())
+                .containsExactly(
+                        "getSystemStatus",
+                        "getDiagnosis",
+                        "listClusters",
+                        "putCluster",
+                        "getFailoverReadiness",
+                        "startSwitchover",
+                        "listFailovers",
+                        "takeBackup",
+                        "getOperation",
+                        "startRestore");
+        assertThat(document.path("paths").propertyNames())
+                .hasSameElementsAs(forClients.path("paths").propertyNames());
+        assertThat(forClients.path("paths").findParents("operationId"))
+                .allSatisfy(
+                        operation -> assertThat(operation.path("tags").size()).isOne());
     }
 
     @Test
@@ -225,6 +254,9 @@ class ControlPortTest {
 
     private static String text(String path) {
         return String.valueOf(plane.anonymousClient()
+                .mutate()
+                .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(2 << 20))
+                .build()
                 .get()
                 .uri(path)
                 .exchange()

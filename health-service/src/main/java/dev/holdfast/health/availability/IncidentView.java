@@ -5,7 +5,6 @@ import dev.holdfast.api.report.FailoverReport;
 import dev.holdfast.model.availability.Incident;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEvent;
-import dev.holdfast.model.replication.ActiveFailover;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -79,7 +78,7 @@ public record IncidentView(
                         + during.stream()
                                 .flatMap(report -> report.dataLossSummary().stream())
                                 .distinct()
-                                .map(loss -> loss.equals(ActiveFailover.NO_DATA_LOSS)
+                                .map(loss -> loss.equals(FailoverReport.NO_DATA_LOSS)
                                         ? " No acknowledged write was lost."
                                         : " Data loss: " + loss + ".")
                                 .collect(Collectors.joining()),

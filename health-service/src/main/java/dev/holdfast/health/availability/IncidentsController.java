@@ -87,8 +87,8 @@ record IncidentsController(ClusterStateStore store, AvailabilityHistory history)
             summary = "Get an incident",
             description = "Includes the actions from the journal.")
     IncidentView get(@PathVariable String id) {
-        Incident incident = find(id).orElseThrow(() -> new ProblemException(
-                NOT_FOUND, "There is no incident with this ID; GET /api/v1/incidents lists them."));
+        Incident incident =
+                find(id).orElseThrow(() -> new ProblemException(NOT_FOUND, "There is no incident with this ID."));
         Optional<ClusterId> cluster = Optional.of(incident.cluster());
         JournalFilter around = JournalFilter.ALL
                 .withCluster(cluster)

@@ -69,9 +69,9 @@ final class HealthRuleExplainer {
     private static String describe(VoteTally tally, HealthCheck check, NodeCheckState checkState) {
         String interval = describe(check.interval());
         String fastInterval = describe(check.effectiveFastInterval());
-        return ("%d of %d observers must agree; an observer marks a node DOWN after %d consecutive failures"
-                        + " (interval %s, timeout %s), and UP after it passes every check for %s"
-                        + " (at least %d consecutive checks)")
+        return ("%d of %d observers must agree. An observer marks a node DOWN after %d consecutive failures"
+                        + " (interval %s, timeout %s). To be marked UP again, the node must go without a"
+                        + " failure for %s, in which it is checked at least %d times")
                 .formatted(
                         tally.quorum(),
                         tally.expected(),

@@ -32,7 +32,7 @@ public final class VerdictDecider {
                     HealthStatus.UNHEALTHY, snapshot, tally, lastFailure(snapshot, tally) + tally.describe());
         }
         if (!tally.hasQuorum()) {
-            String reason = "%d of %d observers can vote, but quorum is %d; the last decision is retained"
+            String reason = "%d of %d observers can vote, and a verdict needs %d; the last decision is retained"
                     .formatted(tally.voterCount(), tally.expected(), tally.quorum());
             return transitionTo(HealthStatus.UNKNOWN, snapshot, tally, reason);
         }

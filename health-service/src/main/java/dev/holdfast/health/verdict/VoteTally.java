@@ -57,11 +57,25 @@ public record VoteTally(int expected, Set<ObserverId> voters, int up, int down, 
         return voterCount() >= quorum();
     }
 
-    /** Describes the counts, such as {@code "2 of 3 observers report UP, 1 DOWN; quorum is 2"}. */
+    /** Describes the votes, the more frequent opinion first: {@code "2 of 3 observers report DOWN, 1 reports UP"}. */
     public String describe() {
-        String degradedNote = degraded == 0 ? "" : " (" + degraded + " degraded)";
-        return "%d of %d observers report UP%s, %d DOWN; quorum is %d"
-                .formatted(up, expected, degradedNote, down, quorum());
+        if (up + down == 0) {
+            return "no observer has reported yet";
+        }
+        if (expected == 1) {
+            return "the only observer reports " + (down > 0 ? "DOWN" : degraded > 0 ? "UP, but degraded" : "UP");
+        }
+        String upOpinion = degraded == 0 ? "UP" : "UP (" + degraded + " degraded)";
+        return down > up ? describe(down, "DOWN", up, upOpinion) : describe(up, upOpinion, down, "DOWN");
+    }
+
+    private String describe(int most, String opinion, int others, String otherOpinion) {
+        return most + " of " + expected + " observers" + report(most, opinion)
+                + (others == 0 ? "" : ", " + others + report(others, otherOpinion));
+    }
+
+    private static String report(int observers, String opinion) {
+        return (observers == 1 ? " reports " : " report ") + opinion;
     }
 
     private static int count(List<NodeOpinion> opinions, Set<ObserverId> voters, Predicate<NodeOpinion> filter) {

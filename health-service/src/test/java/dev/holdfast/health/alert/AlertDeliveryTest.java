@@ -73,6 +73,17 @@ class AlertDeliveryTest {
     }
 
     @Test
+    void resolutionDoesNotRepeatTheSummaryOfTheFailure() {
+        startDelivery(ReceiverType.WEBHOOK, Severity.WARNING);
+        incident(0, 1);
+
+        assertThat(JSON.readTree(receiver.requests().getLast().body())
+                        .at("/alerts/0/summary")
+                        .asString())
+                .startsWith("NODE_DOWN has resolved for cluster shop, node shop-0");
+    }
+
+    @Test
     void anotherReplicaDeliversWhatHappenedWhileReceiverWasDown() {
         Controller<String> first = startDelivery(ReceiverType.WEBHOOK, Severity.WARNING);
         incident(0, 1);

@@ -142,7 +142,7 @@ class NodeHealthApiIT {
                         .andExpect(jsonPath("$.incarnation").value(0))
                         .andExpect(jsonPath("$.nextDeadline").isNotEmpty())
                         .andExpect(jsonPath("$.rule").value(containsString("DOWN after 3 consecutive failures")))
-                        .andExpect(jsonPath("$.reason").value("1 of 1 observers report UP, 0 DOWN; quorum is 1"))
+                        .andExpect(jsonPath("$.reason").value("the only observer reports UP"))
                         .andExpect(jsonPath("$.observers", hasSize(1)))
                         .andExpect(jsonPath("$.observers[0].observer").value("health-1"))
                         .andExpect(jsonPath("$.observers[0].opinion").value("UP"))

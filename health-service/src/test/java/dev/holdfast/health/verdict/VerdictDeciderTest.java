@@ -145,11 +145,19 @@ class VerdictDeciderTest {
         List<Voter> split = List.of(voter(1, Opinion.DOWN), voter(2, Opinion.UP), voterWithoutOpinion(3));
         assertThat(decide(split, Optional.empty()).change()).isEmpty();
         assertThat(decide(split, Optional.empty()).reason())
-                .isEqualTo("no majority: 1 of 3 observers report UP, 1 DOWN; quorum is 2");
+                .isEqualTo("no majority: 1 of 3 observers reports UP, 1 reports DOWN");
         List<Voter> agreed = List.of(voter(1, Opinion.DOWN), voter(2, Opinion.DOWN), voterWithoutOpinion(3));
         assertThat(decide(agreed, Optional.empty()).change())
                 .map(NodeHealth::status)
                 .contains(HealthStatus.UNHEALTHY);
+    }
+
+    @Test
+    void reasonLeadsWithTheMoreFrequentOpinion() {
+        assertThat(verdictFor("dud", Optional.empty()).reason()).endsWith("2 of 3 observers report DOWN, 1 reports UP");
+        assertThat(decide(List.of(new Voter(1, 1, true, false, Optional.of(Opinion.DOWN))), Optional.empty())
+                        .reason())
+                .endsWith("; the only observer reports DOWN");
     }
 
     @Test
@@ -164,7 +172,7 @@ class VerdictDeciderTest {
         assertThat(after.status()).isEqualTo(HealthStatus.UNKNOWN);
         assertThat(after.routable()).isTrue();
         assertThat(after.reason())
-                .isEqualTo("1 of 3 observers can vote, but quorum is 2; the last decision is retained");
+                .isEqualTo("1 of 3 observers can vote, and a verdict needs 2; the last decision is retained");
     }
 
     @Test
@@ -188,7 +196,7 @@ class VerdictDeciderTest {
         assertThat(degraded.degraded()).isTrue();
         assertThat(degraded.routable()).isTrue();
         assertThat(degraded.incarnation()).isEqualTo(good.incarnation());
-        assertThat(degraded.reason()).isEqualTo("3 of 3 observers report UP (2 degraded), 0 DOWN; quorum is 2");
+        assertThat(degraded.reason()).isEqualTo("3 of 3 observers report UP (2 degraded)");
         assertThat(verdictFor("bud", Optional.of(degraded)))
                 .as("no majority for either")
                 .isSameAs(degraded);

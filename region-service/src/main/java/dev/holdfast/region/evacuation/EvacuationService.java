@@ -42,8 +42,7 @@ record EvacuationService(DocumentProcessor documents) {
                 .filter(evacuation -> evacuation.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
-                        ProblemCode.EVACUATION_NOT_FOUND,
-                        "Evacuation " + id + " does not exist; GET /api/v1/evacuations lists the recent evacuations."));
+                        ProblemCode.EVACUATION_NOT_FOUND, "Evacuation " + id + " does not exist."));
     }
 
     /** Creates an evacuation in its initial phase, with the next number for its region. */
@@ -132,8 +131,8 @@ record EvacuationService(DocumentProcessor documents) {
         throw new ProblemException(
                 ProblemCode.EVACUATION_IN_PROGRESS,
                 ("Evacuation %s is %s, and only one region can be evacuated at a time; fail"
-                                + " back first with POST /api/v1/evacuations/%s/failback.")
-                        .formatted(running.id(), running.phase(), running.id()));
+                                + " back first with `holdfast failback %s`.")
+                        .formatted(running.id(), running.phase(), running.region()));
     }
 
     private static void checkStages(List<Integer> stages, Violations violations) {

@@ -85,8 +85,8 @@ public final class AppliedConditions {
                     PARAMETERS,
                     FALSE,
                     "NO_PRIMARY",
-                    "The cluster has no primary yet; see GET /api/v1/clusters/"
-                            + cluster.cluster().id() + "/explain.");
+                    "The cluster has no primary yet; `holdfast describe cluster "
+                            + cluster.cluster().id() + "` shows the reason.");
         }
         Optional<Rollout> stored =
                 cluster.primary().get().record().maintenanceTasks().rollout();

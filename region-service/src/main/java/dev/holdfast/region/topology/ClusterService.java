@@ -65,9 +65,8 @@ record ClusterService(
 
     static Cluster require(StateView view, ClusterId id) {
         return view.cluster(id)
-                .orElseThrow(() -> new ProblemException(
-                        ProblemCode.CLUSTER_NOT_FOUND,
-                        "Cluster " + id + " does not exist; GET /api/v1/clusters lists all clusters."));
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
     }
 
     static ClusterView toView(StateView view, Cluster cluster) {

@@ -57,9 +57,7 @@ record NodeService(DocumentProcessor documents, TopologyChangeDescriber describe
 
     static Node require(StateView view, NodeId id) {
         return view.node(id)
-                .orElseThrow(() -> new ProblemException(
-                        ProblemCode.NODE_NOT_FOUND,
-                        "Node " + id + " does not exist; GET /api/v1/nodes lists all nodes."));
+                .orElseThrow(() -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Node " + id + " does not exist."));
     }
 
     static NodeView toView(StateView view, Node node) {

@@ -49,9 +49,7 @@ public final class RegionService {
     }
 
     public static ProblemException notFoundProblem(RegionId id) {
-        return new ProblemException(
-                ProblemCode.REGION_NOT_FOUND,
-                "Region " + id + " does not exist; GET /api/v1/regions lists all regions.");
+        return new ProblemException(ProblemCode.REGION_NOT_FOUND, "Region " + id + " does not exist.");
     }
 
     static RegionView toView(StateView view, Region region) {
@@ -115,7 +113,7 @@ public final class RegionService {
             throw new ProblemException(
                     ProblemCode.REGION_IN_USE,
                     "Region " + id + " still has " + hosts.size() + " hosts, such as "
-                            + hosts.getFirst().id() + "; delete them first at /api/v1/hosts.");
+                            + hosts.getFirst().id() + "; delete them first with `holdfast delete host ID`.");
         }
         SafetyRuleService.requireUnreferenced(
                 change, control -> control.region().equals(id));
@@ -123,7 +121,7 @@ public final class RegionService {
             throw new ProblemException(
                     ProblemCode.LAST_REGION,
                     "Region " + id + " cannot be deleted while all other regions are off; turn one of"
-                            + " them on first at /api/v1/routing-controls.");
+                            + " them on first. `holdfast get routing-controls` shows their states.");
         }
         change.record(
                 JournalEntry.of(EventType.REGION_DELETED, Caller.current().name(), "Region " + id + " was deleted")

@@ -58,7 +58,7 @@ record SafetyRuleService(DocumentProcessor documents) {
                     throw new ProblemException(
                             ProblemCode.REFERENCED_BY_SAFETY_RULE,
                             ("Safety rule %s references a routing control of this resource; "
-                                            + "update or delete /api/v1/safety-rules/%s first.")
+                                            + "change the rule first, or run `holdfast delete safety-rule %s`.")
                                     .formatted(rule.id(), rule.id()));
                 });
     }
@@ -166,8 +166,6 @@ record SafetyRuleService(DocumentProcessor documents) {
     }
 
     private static ProblemException notFoundProblem(SafetyRuleId id) {
-        return new ProblemException(
-                ProblemCode.SAFETY_RULE_NOT_FOUND,
-                "Safety rule " + id + " does not exist; GET /api/v1/safety-rules lists all safety rules.");
+        return new ProblemException(ProblemCode.SAFETY_RULE_NOT_FOUND, "Safety rule " + id + " does not exist.");
     }
 }

@@ -35,7 +35,7 @@ public record ClusterSelection(boolean all, List<Grant> grants) {
     public ProblemException denial(String resource) {
         return new ProblemException(
                 ProblemCode.FORBIDDEN,
-                "For this request, the token is limited to clusters with the labels %s, which excludes %s."
+                "For this request, the token is limited to clusters with the labels %s. That excludes %s."
                         .formatted(
                                 grants.stream()
                                         .map(grant -> new TreeMap<>(grant.clusterLabels()).toString())

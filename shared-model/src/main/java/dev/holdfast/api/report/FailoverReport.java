@@ -33,7 +33,8 @@ import java.util.stream.Collectors;
  * @param suspectedAt time at which the failure was detected. Absent for manual requests.
  * @param startedAt start time
  * @param endedAt end time. Absent until it has ended.
- * @param dataLossSummary human-readable data loss, or its upper bound until the former primary rejoins
+ * @param dataLossSummary human-readable data loss, or its upper bound until the former primary rejoins. {@code None}
+ *     if no acknowledged write was lost.
  * @param dataLoss measured data loss for each former primary. Empty if no loss was possible.
  * @param rejoined replaced nodes that have rejoined, oldest first
  * @param verification results of the checks after promotion
@@ -76,6 +77,9 @@ public record FailoverReport(
         Optional<String> outcome,
         List<Long> revisions)
         implements FailoverReportCopy.With {
+
+    /** The {@link #dataLossSummary} of a failover that lost no acknowledged write. */
+    public static final String NO_DATA_LOSS = "None";
 
     public FailoverReport {
         dataLoss = List.copyOf(dataLoss);

@@ -256,7 +256,9 @@ public final class FailoverReportBuilder {
         List<String> losses = summaries.stream()
                 .filter(loss -> !loss.equals(ActiveFailover.NO_DATA_LOSS))
                 .toList();
-        return losses.isEmpty() ? summaries.stream().findFirst() : Optional.of(String.join("; ", losses));
+        return summaries.isEmpty()
+                ? Optional.empty()
+                : Optional.of(losses.isEmpty() ? FailoverReport.NO_DATA_LOSS : String.join("; ", losses));
     }
 
     /** Returns the result of the test write, if it has been attempted. */

@@ -33,7 +33,10 @@ public record ActiveFailover(
         Optional<Boolean> awaitingPoolers)
         implements ActiveFailoverBuilder.With {
 
-    /** The {@code dataLossSummary} in the evidence of a promotion that is proven to be lossless. */
+    /**
+     * The {@code dataLossSummary} in the evidence of a promotion that is proven to be lossless. It is stored, and other
+     * versions compare it, so reports replace it with their own text.
+     */
     public static final String NO_DATA_LOSS = "no acknowledged write";
 
     public enum Kind {

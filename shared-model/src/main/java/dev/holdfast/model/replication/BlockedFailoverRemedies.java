@@ -4,7 +4,7 @@ package dev.holdfast.model.replication;
 public final class BlockedFailoverRemedies {
 
     private static final String ALLOW_DATA_LOSS_HINT =
-            "As a last resort, the runbook describes a failover with allowDataLoss.";
+            "As a last resort, the runbook describes `holdfast failover CLUSTER --allow-data-loss`.";
 
     private BlockedFailoverRemedies() {}
 
@@ -12,7 +12,7 @@ public final class BlockedFailoverRemedies {
         return switch (code) {
             case PAUSED -> "Resume automatic failover, or fail over manually.";
             case VERDICT_UNKNOWN ->
-                "Restore the missing observers. If you know that the primary is down, fail over manually.";
+                "Start the missing observers. If you know that the primary is down, fail over manually.";
             case PRIMARY_STILL_SERVING ->
                 "Check the network between the observers and the primary. "
                         + "If clients cannot reach it either, fail over manually.";
@@ -24,10 +24,10 @@ public final class BlockedFailoverRemedies {
                 "Start or resume the agents and servers that the reason names. The failover then continues automatically,"
                         + " and loses no data. `holdfast doctor` shows the state of each.";
             case NO_CANDIDATE ->
-                "Restore or enable a standby, or remove its nofailover tag. "
+                "Start or enable a standby, or remove its nofailover tag. "
                         + "The failover then continues automatically. " + ALLOW_DATA_LOSS_HINT;
             case CANDIDATE_BEHIND ->
-                "Restore the node that has the missing WAL, so that an eligible standby can stream it. "
+                "Start the node that has the missing WAL, so that an eligible standby can stream it. "
                         + ALLOW_DATA_LOSS_HINT;
             case FORKED_TIMELINE ->
                 "Find out why a standby was promoted to a different timeline. "
@@ -38,7 +38,7 @@ public final class BlockedFailoverRemedies {
             case NOT_FENCED ->
                 "Check the response of the fence hook in the failover-service log. " + ALLOW_DATA_LOSS_HINT;
             case LAG_ABOVE_MAXIMUM ->
-                "Restore the old primary, which has the writes that the standby lacks. " + ALLOW_DATA_LOSS_HINT;
+                "Start the old primary, which has the writes that the standby lacks. " + ALLOW_DATA_LOSS_HINT;
             case VERIFICATION_FAILED ->
                 "Check the log of the new primary for disk, memory or synchronous replication "
                         + "problems. Verification is retried.";

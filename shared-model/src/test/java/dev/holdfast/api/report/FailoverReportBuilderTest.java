@@ -68,7 +68,7 @@ class FailoverReportBuilderTest {
             assertThat(report.kind()).isEqualTo("AUTOMATIC_FAILOVER");
             assertThat(report.formerPrimary()).contains(new NodeId(A));
             assertThat(report.primary()).contains(new NodeId(B));
-            assertThat(report.dataLossSummary()).contains("no acknowledged write");
+            assertThat(report.dataLossSummary()).contains("None");
             assertThat(report.allowDataLoss()).isEmpty();
             assertThat(report.outage()).contains(Duration.ofMillis(510));
             assertThat(report.phases())
@@ -118,7 +118,7 @@ class FailoverReportBuilderTest {
                 .containsExactly(Duration.ofMillis(1100), Duration.ofMillis(1100));
         assertThat(reports)
                 .extracting(report -> report.dataLossSummary().orElseThrow())
-                .containsExactly("no acknowledged write", "70 bytes and more");
+                .containsExactly("None", "70 bytes and more");
         assertThat(reports.getLast().endedAt()).contains(START.plusMillis(240_000));
         assertThat(reports.getLast().phases())
                 .extracting(FailoverReport.Phase::name)
@@ -149,7 +149,7 @@ class FailoverReportBuilderTest {
 
         assertThat(FailoverReportBuilder.fromEvents(events)).singleElement().satisfies(report -> {
             assertThat(report.allowDataLoss()).contains("disk failure");
-            assertThat(report.dataLossSummary()).contains("no acknowledged write");
+            assertThat(report.dataLossSummary()).contains("None");
         });
     }
 
@@ -209,7 +209,7 @@ class FailoverReportBuilderTest {
                 .extracting(FailoverReport.RejoinedNode::rejoinMethod)
                 .containsExactly("cloned");
         assertThat(reports.getFirst().dataLoss()).isEmpty();
-        assertThat(reports.getFirst().dataLossSummary()).contains("no acknowledged write");
+        assertThat(reports.getFirst().dataLossSummary()).contains("None");
         assertThat(reports.getFirst().phases())
                 .extracting(phase -> phase.duration().map(Duration::toMillis).orElse(0L))
                 .containsExactly(10L, 10L);
@@ -312,7 +312,7 @@ class FailoverReportBuilderTest {
 
         FailoverReport report = FailoverReportBuilder.fromEvents(events).getFirst();
 
-        assertThat(report.dataLossSummary()).contains("no acknowledged write");
+        assertThat(report.dataLossSummary()).contains("None");
         assertThat(report.dataLoss()).isEmpty();
         assertThat(report.rejoined())
                 .containsExactly(new FailoverReport.RejoinedNode(

@@ -59,6 +59,7 @@ class ApiAccessIT {
             "approveRestore",
             "createToken",
             "exportControlPlane",
+            "getServerLog",
             "startRestore",
             "startUpgrade",
             "cutOverUpgrade",

@@ -120,6 +120,6 @@ class AsyncFailoverIT {
         Outcome outcome = runWithFault("quorum crash", DatabaseNode::crash);
 
         assertThat(outcome.traffic().lost()).isEmpty();
-        assertThat(outcome.report().path("dataLossSummary").asString()).isEqualTo("no acknowledged write");
+        assertThat(outcome.report().path("dataLossSummary").asString()).isEqualTo("None");
     }
 }

@@ -114,7 +114,8 @@ class AvailabilityIT {
                                 .asString(""))
                         .isEqualTo("shop"));
         assertThat(new HoldfastCommand(quickstart).run("status db"))
-                .containsPattern("Availability: \\d+\\.\\d{3}% in 30 days, objective 99.99%, error budget exhausted");
+                .containsPattern(
+                        "Availability: \\d+\\.\\d{3}% in the first \\w+, objective 99.99%, error budget exhausted");
     }
 
     @Test
@@ -143,12 +144,17 @@ class AvailabilityIT {
         LoadReport report;
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart.gateway(), 50)) {
             load.runFor(Duration.ofSeconds(5));
-            quickstart.stopProcess("node-1");
-            quickstart.stopProcess("node-2");
+            List<String> nodes = List.of("node-1", "node-2", "node-3");
+            for (String node : nodes) {
+                quickstart.stopProcess(node);
+            }
             load.runFor(Duration.ofSeconds(10));
-            quickstart.startProcess("node-1");
-            quickstart.startProcess("node-2");
-            await().atMost(TIMEOUT).until(() -> control.isInRotation("node-1") && control.isInRotation("node-2"));
+            for (String node : nodes) {
+                quickstart.startProcess(node);
+            }
+            for (String node : nodes) {
+                await().atMost(TIMEOUT).until(() -> control.isInRotation(node));
+            }
             report = load.runFor(Duration.ofSeconds(3)).stop();
         }
 

@@ -134,6 +134,7 @@ class CommandLineIT {
         holdfast.run(apply, manifest.toString(), 0);
         assertThat(database.epoch()).as("one switchover").isEqualTo(epoch + 1);
         assertOnEveryNode("SELECT current_setting('max_connections') || current_setting('jit')", "123off");
+        assertThat(holdfast.run("logs db-1 --lines 1000")).contains("database system is ready to accept");
 
         holdfast.run(apply, original, 0);
         assertThat(database.epoch())

@@ -45,7 +45,7 @@ class DatabaseFailoverIT {
     void replacesCrashedPrimaryWithoutLosingAcknowledgedWrites() throws Exception {
         JsonNode report = runWithFault("crash", DatabaseNode::crash);
 
-        assertThat(report.path("dataLossSummary").asString()).isEqualTo("no acknowledged write");
+        assertThat(report.path("dataLossSummary").asString()).isEqualTo("None");
     }
 
     @Test

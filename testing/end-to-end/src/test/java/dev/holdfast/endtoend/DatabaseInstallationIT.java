@@ -79,7 +79,7 @@ class DatabaseInstallationIT {
 
         assertNoDataLoss("partition", result);
         assertThat(database.control().latestReport().path("dataLossSummary").asString())
-                .isEqualTo("no acknowledged write");
+                .isEqualTo("None");
     }
 
     @ParameterizedTest

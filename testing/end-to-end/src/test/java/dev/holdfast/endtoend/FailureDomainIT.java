@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/** Loses each zone of a cluster under load. {@code db-1} and {@code db-3} are in one zone, and {@code db-2} in another. */
+/** Loses each zone of a cluster under load. {@code db-3} is moved to the zone of {@code db-1}, which leaves two. */
 @Tag("system")
 @ExtendWith({DefaultQuickstart.class, DefaultQuickstart.DiscardAfterAll.class})
 class FailureDomainIT {
@@ -33,6 +33,7 @@ class FailureDomainIT {
         database.awaitHealthy(TIMEOUT);
         database.acknowledgeFailovers();
         awaitReady();
+        control.patch("/api/v1/nodes/db-3", "{\"zone\": \"a\"}");
         control.patch(
                 DatabaseControl.CLUSTER,
                 "{\"type\": \"POSTGRESQL\", \"failover\": {\"failureDomain\": \"ZONE\", \"onStandbyLoss\": \"DEGRADE\"}}");

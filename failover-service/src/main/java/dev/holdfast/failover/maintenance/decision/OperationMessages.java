@@ -75,12 +75,12 @@ final class OperationMessages {
 
     static String startedDetail(NodeStep context) {
         if (context.kind() == StepKind.RESTART && context.restartHook().isEmpty()) {
-            return ("Restart %s now, then confirm with POST /api/v1/operations/%s/confirm. The cluster has no restart"
+            return ("Restart %s now, then confirm with `holdfast approve %s`. The cluster has no restart"
                             + " hook, so this step waits up to %s for an operator.")
                     .formatted(context.nodeId(), context.operation().id(), format(context.timeout()));
         }
         if (context.kind() == StepKind.EXTERNAL_RESTART) {
-            return "Restart %s now, then confirm within %s with POST /api/v1/operations/%s/confirm."
+            return "Restart %s now, then confirm within %s with `holdfast approve %s`."
                     .formatted(
                             context.nodeId(),
                             format(context.timeout()),
@@ -257,7 +257,7 @@ final class OperationMessages {
         return switch (node.get().adminState()) {
             case ENABLED -> id + " is ENABLED.";
             case DRAINING, MAINTENANCE ->
-                "%s is %s; when it is ready, enable it with POST /api/v1/nodes/%s/enable."
+                "%s is %s; when it is ready, run `holdfast enable %s`."
                         .formatted(id, node.get().adminState(), id);
         };
     }

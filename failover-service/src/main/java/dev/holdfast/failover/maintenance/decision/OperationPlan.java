@@ -116,7 +116,7 @@ public sealed interface OperationPlan {
         return Rejected.of(
                 ProblemCode.CLUSTER_NOT_READY,
                 ("%d nodes of %s other than %s are serving traffic, but %d are required; out of service: %s."
-                                + " Restore them, increase maxUnavailable, or retry with force=true and a reason.")
+                                + " Repair them, increase maxUnavailable, or retry with force=true and a reason.")
                         .formatted(inService, snapshot.cluster().id(), first.id(), needed, outOfService(snapshot)));
     }
 

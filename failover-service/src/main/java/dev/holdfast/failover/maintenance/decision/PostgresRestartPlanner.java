@@ -30,12 +30,12 @@ final class PostgresRestartPlanner {
                 return Rejected.of(
                         ProblemCode.WRONG_KIND_OF_CLUSTER,
                         ("%1$s is an instance of application %2$s, and is restarted automatically after its unhealthyTimeout."
-                                        + " To replace it now, send DELETE /api/v1/nodes/%1$s, or delete the pod if it runs in Kubernetes.")
+                                        + " To replace it now, run `holdfast delete node %1$s`, or delete the pod if it runs in Kubernetes.")
                                 .formatted(instance.get().id(), cluster));
             }
             return Rejected.of(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
-                    "%s is not a PostgreSQL cluster; use rolling-restart to restart its nodes by hook or manually."
+                    "%1$s is not a PostgreSQL cluster; restart its nodes by hook or manually with `holdfast restart %1$s`."
                             .formatted(cluster));
         }
         if (spec.parameters().maxUnavailable().orElse(1) > 1) {
@@ -48,7 +48,7 @@ final class PostgresRestartPlanner {
         if (status.record().isEmpty()) {
             return Rejected.of(
                     ProblemCode.CLUSTER_NOT_READY,
-                    "%s has no primary yet; see GET /api/v1/clusters/%s/explain for the reason."
+                    "%s has no primary yet; `holdfast describe cluster %s` shows the reason."
                             .formatted(cluster, cluster));
         }
         List<Node> nodes = spec.targetNodes(snapshot).stream()

@@ -94,8 +94,8 @@ public final class FailoverCommands implements PrimaryRequests {
         return snapshot.primary()
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.NO_PRIMARY,
-                        "Cluster " + cluster + " has no primary yet; see GET /api/v1/clusters/" + cluster
-                                + "/explain for the reason."));
+                        "Cluster " + cluster + " has no primary yet; `holdfast describe cluster " + cluster
+                                + "` shows the reason."));
     }
 
     static ClusterSnapshot requireActivePassiveCluster(StateView view, ClusterId cluster) {
@@ -377,7 +377,7 @@ public final class FailoverCommands implements PrimaryRequests {
                 .map(other -> new Rejection(
                         Rejection.Code.OPERATION_IN_PROGRESS,
                         other.by() + " has already scheduled a switchover for " + other.at()
-                                + "; cancel it with POST /switchover/cancel"));
+                                + "; cancel it with `holdfast cancel --scheduled-switchover CLUSTER`"));
     }
 
     static Outcome cancelScheduledSwitchover(StateChange change, ClusterId cluster, String caller) {
@@ -386,7 +386,7 @@ public final class FailoverCommands implements PrimaryRequests {
         if (scheduled.isEmpty()) {
             Rejection rejection = new Rejection(
                     Rejection.Code.NO_FAILOVER_IN_PROGRESS,
-                    "no switchover is scheduled; use POST /failover/cancel for one that has started");
+                    "no switchover is scheduled; for one that has started, run `holdfast cancel --failover CLUSTER`");
             return reject(change, stored, caller, rejection);
         }
         PrimaryJournal.recordEvent(

@@ -71,19 +71,20 @@ public record FailoverReadiness(
     /** The kinds of conditions. */
     public enum ConditionType {
         STALE_RECORD(
-                true, "Make sure that no other control plane manages the cluster, then POST …/failover/acknowledge."),
-        RESTORE_IN_PROGRESS(true, "Wait, and follow its progress with GET /api/v1/restores."),
-        FAILOVER_IN_PROGRESS(true, "Wait, and follow its progress with GET …/primary."),
-        PAUSED(true, "POST …/failover/resume, or /api/v1/failovers/resume if all clusters are paused."),
-        NO_OBSERVER_QUORUM(true, "Restore a majority of the observers and their network path to the primary."),
+                true,
+                "Make sure that no other control plane manages the cluster, then run `holdfast unblock CLUSTER`."),
+        RESTORE_IN_PROGRESS(true, "Wait, and follow its progress with `holdfast get restores`."),
+        FAILOVER_IN_PROGRESS(true, "Wait, and follow its progress with `holdfast status`."),
+        PAUSED(true, "Run `holdfast resume CLUSTER`, or `holdfast resume --all` if all clusters are paused."),
+        NO_OBSERVER_QUORUM(true, "Start a majority of the observers, and check their network path to the primary."),
         BACKOFF(true, "Fix the cause of the aborted attempt. The next one starts automatically."),
-        FLAPPING(true, "Find out why the primary keeps failing, then POST …/failover/acknowledge."),
-        TOO_FEW_STANDBYS(true, "Restore a standby and its agent, and wait until it has caught up."),
+        FLAPPING(true, "Find out why the primary keeps failing, then run `holdfast unblock CLUSTER`."),
+        TOO_FEW_STANDBYS(true, "Start a standby and its agent, and wait until it has caught up."),
         NO_CANDIDATE(true, "Enable a standby, or remove its nofailover tag."),
         LAG_ABOVE_MAXIMUM(true, "Reduce the replication lag, or raise failover.maximumLagOnFailover."),
         NO_STANDBY_AFTER_FAILOVER(
                 true,
-                "Add or restore a standby, or set failover.onStandbyLoss to DEGRADE. After a failover, POST …/failover/degrade also restores writes."),
+                "Add or start a standby, or set failover.onStandbyLoss to DEGRADE. After a failover, `holdfast degrade CLUSTER --reason TEXT` accepts writes without one."),
         STANDBY_MISCONFIGURED(true, "Fix the fault that the reason names. The condition clears within seconds."),
         PRIMARY_MISCONFIGURED(false, "Fix the fault that the reason names. The condition clears within seconds."),
         CONNECTIONS_EXHAUSTED(
@@ -95,7 +96,7 @@ public record FailoverReadiness(
         SUBSCRIPTIONS_AT_RISK(
                 false,
                 "Set synchronous_commit = on for each subscription, and compare its tables with the publisher after an unplanned failover."),
-        PRIMARY_UNAVAILABLE(false, "Start the primary's agent or restore the network path to it, and check its log."),
+        PRIMARY_UNAVAILABLE(false, "Start the primary's agent or repair the network path to it, and check its log."),
         PARAMETERS_REJECTED(false, "Correct parameters in the cluster declaration."),
         DRIFT(false, "Undo the change that the reason names."),
         COMMAND_FAILING(false, "Fix the error in the reason. The command is retried automatically."),
@@ -103,7 +104,7 @@ public record FailoverReadiness(
         CLOCK_SKEW(false, "Synchronize the clocks of the node and the store, as the runbook clock-skew describes."),
         UNKNOWN_PROBLEM(false, "Fix the problem in the reason. Upgrade failover-service to the version of the agent."),
         DURABILITY_WEAKENED(false, "Undo the change that the reason names."),
-        FAILURE_DOMAIN_DEGRADED(false, "Restore a standby in another zone or region, and wait until it has caught up."),
+        FAILURE_DOMAIN_DEGRADED(false, "Start a standby in another zone or region, and wait until it has caught up."),
         FAILURE_DOMAIN_AT_RISK(
                 false, "Declare failover.failureDomain, and keep enough enabled standbys in other zones or regions."),
         STORAGE_STALLED(false, "Check the node's disks and file systems."),
@@ -115,7 +116,7 @@ public record FailoverReadiness(
         REPLICATION_SLOT(false, "Reconnect the slot's client, or drop the slot with pg_drop_replication_slot."),
         FAILOVER_SLOTS_MISSING(
                 false,
-                "Create the slots again and resynchronize their consumers, or POST …/failover/acknowledge if they are no longer needed."),
+                "Create the slots again and resynchronize their consumers. If they are no longer needed, run `holdfast unblock CLUSTER`."),
         PHYSICAL_SLOTS_LOST(false, "Let each slot's client create it again after a failover, or drop unused slots."),
         LOGICAL_SLOTS_LOST(
                 false,

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -77,13 +78,17 @@ public record CandidateSelector(FailoverConditions conditions) {
             }
             return rejection(
                     Rejection.Code.TOO_FEW_STANDBYS,
-                    "with quorum " + conditions.primaryState().guaranteed() + ", "
-                            + conditions
-                                    .rules()
-                                    .requiredDetachCount(
-                                            conditions.primaryState().guaranteed())
-                            + " standbys must be detached (detached so far: "
-                            + conditions.detachedPositions().keySet() + ")");
+                    "%d of the standbys %s must be detached from the old primary (detached so far: %s)"
+                            .formatted(
+                                    conditions
+                                            .rules()
+                                            .requiredDetachCount(
+                                                    conditions.primaryState().guaranteed()),
+                                    new TreeSet<>(conditions
+                                            .primaryState()
+                                            .guaranteed()
+                                            .standbys()),
+                                    conditions.detachedPositions().keySet()));
         }
         if (conditions.usesFenceHook()) {
             return rejection(Rejection.Code.NO_CANDIDATE, "no eligible standby is HEALTHY");

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The reasons for which a failover or a request cannot start. */
@@ -106,7 +107,7 @@ public final class FailoverRejections {
                                                     .policy()
                                                     .timing()
                                                     .start()
-                                                    .toMillis() + " ms")
+                                                    .toSeconds() + " s")
                                     .orElse(""));
         }
         if (conditions.primaryState().confirmed() && conditions.isPrimaryServing()) {
@@ -207,14 +208,27 @@ public final class FailoverRejections {
         if (inQuorum.size() < needed) {
             return rejection(
                     Rejection.Code.TOO_FEW_STANDBYS,
-                    describeMissingStandbys(inQuorum) + "a failover needs " + needed + " of the standbys of quorum "
-                            + conditions.primaryState().guaranteed() + ", and " + inQuorum.size()
-                            + (inQuorum.size() == 1 ? " is" : " are") + " ready");
+                    describeMissingStandbys(inQuorum) + describeShortage(needed, inQuorum.size()));
         }
         if (ready.stream().noneMatch(conditions::isEligible)) {
             return rejection(Rejection.Code.NO_CANDIDATE, "every reachable standby is tagged nofailover: " + ready);
         }
         return Optional.empty();
+    }
+
+    private String describeShortage(int needed, int ready) {
+        if (conditions.lacksQuorumGuarantee() || conditions.isDataLossAllowed()) {
+            return "no standby is ready";
+        }
+        return "a failover needs %d of the standbys %s to find every acknowledged write, but %s ready"
+                .formatted(
+                        needed,
+                        new TreeSet<>(conditions.primaryState().guaranteed().standbys()),
+                        switch (ready) {
+                            case 0 -> "none is";
+                            case 1 -> "only 1 is";
+                            default -> "only " + ready + " are";
+                        });
     }
 
     private String describeMissingStandbys(List<NodeId> ready) {

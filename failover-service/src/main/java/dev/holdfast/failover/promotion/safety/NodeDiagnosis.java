@@ -31,7 +31,7 @@ public record NodeDiagnosis(NodeId node, String finding, String remedy) {
                     "has an unreachable agent"
                             + latest.map(report -> ", which last reported " + describe(report))
                                     .orElse(""),
-                    "Start or resume the node-agent of %s, or restore the network path to it.".formatted(node));
+                    "Start or resume the node-agent of %s, or repair the network path to it.".formatted(node));
         }
         NodeObservation report = latest.get();
         String problems = report.conditions().problems().stream()

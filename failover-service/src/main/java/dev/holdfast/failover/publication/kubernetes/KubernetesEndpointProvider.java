@@ -1,5 +1,6 @@
 package dev.holdfast.failover.publication.kubernetes;
 
+import dev.holdfast.failover.client.KubernetesClients;
 import dev.holdfast.failover.publication.EndpointProvider;
 import dev.holdfast.failover.publication.PublicationException;
 import dev.holdfast.failover.publication.decision.DesiredEndpoints;
@@ -207,6 +208,7 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
     }
 
     private static PublicationException toPublicationException(KubernetesClientException failure) {
-        return new PublicationException("Kubernetes API request failed: " + failure.getMessage(), failure);
+        return new PublicationException(
+                "Kubernetes API request failed: " + KubernetesClients.describe(failure), failure);
     }
 }

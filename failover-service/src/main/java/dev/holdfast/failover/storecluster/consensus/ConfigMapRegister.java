@@ -1,5 +1,6 @@
 package dev.holdfast.failover.storecluster.consensus;
 
+import dev.holdfast.failover.client.KubernetesClients;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -34,7 +35,7 @@ public final class ConfigMapRegister implements ConsensusRegister {
         try {
             current = client.configMaps().inNamespace(namespace).withName(name).get();
         } catch (KubernetesClientException e) {
-            throw new ConsensusException("cannot read the " + location() + ": " + e.getMessage(), e);
+            throw new ConsensusException("cannot read the " + location() + ": " + KubernetesClients.describe(e), e);
         }
         if (current == null) {
             throw new ConsensusException("the " + location() + " does not exist; create it without data", null);
@@ -67,7 +68,7 @@ public final class ConfigMapRegister implements ConsensusRegister {
             if (e.getCode() == HttpStatus.CONFLICT.value()) {
                 return Optional.empty();
             }
-            throw new ConsensusException("cannot write the " + location() + ": " + e.getMessage(), e);
+            throw new ConsensusException("cannot write the " + location() + ": " + KubernetesClients.describe(e), e);
         }
     }
 

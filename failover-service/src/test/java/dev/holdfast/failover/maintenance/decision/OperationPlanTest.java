@@ -172,7 +172,7 @@ class OperationPlanTest {
                 .isInstanceOfSatisfying(
                         OperationPlan.Rejected.class,
                         rejected -> assertThat(rejected.detail())
-                                .contains("unhealthyTimeout", "DELETE /api/v1/nodes/pg-2"));
+                                .contains("unhealthyTimeout", "`holdfast delete node pg-2`"));
     }
 
     private OperationPlan restart(Optional<NodeId> node, boolean force) {

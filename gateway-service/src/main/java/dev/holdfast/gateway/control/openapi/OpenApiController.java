@@ -5,6 +5,7 @@ import dev.holdfast.platform.authentication.OidcSettings;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.concurrent.Callable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -13,17 +14,17 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 
-/** Serves the packaged {@code docs/openapi.yaml} as JSON. The file is converted once, on the first request. */
+/** Serves the packaged {@code docs/openapi.yaml} as JSON. Each variant is converted once, on its first request. */
 @RestController
 @Hidden
 public final class OpenApiController {
 
     private final Mono<byte[]> document;
+    private final Mono<byte[]> swaggerUiDocument;
 
     OpenApiController(OidcSettings oidc) {
-        this.document = Mono.fromCallable(() -> load(oidc))
-                .subscribeOn(Schedulers.boundedElastic())
-                .cache();
+        this.document = serializeOnce(() -> load(oidc));
+        this.swaggerUiDocument = serializeOnce(() -> GettingStarted.addTo(load(oidc)));
     }
 
     @GetMapping(path = "/v3/api-docs", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -31,7 +32,18 @@ public final class OpenApiController {
         return document;
     }
 
-    private static byte[] load(OidcSettings oidc) throws IOException {
+    @GetMapping(path = "/v3/api-docs/swagger-ui", produces = MediaType.APPLICATION_JSON_VALUE)
+    Mono<byte[]> swaggerUiDocument() {
+        return swaggerUiDocument;
+    }
+
+    private static Mono<byte[]> serializeOnce(Callable<JsonNode> document) {
+        return Mono.fromCallable(() -> HoldfastJson.jsonMapper().writeValueAsBytes(document.call()))
+                .subscribeOn(Schedulers.boundedElastic())
+                .cache();
+    }
+
+    private static JsonNode load(OidcSettings oidc) throws IOException {
         try (InputStream yaml = new ClassPathResource("openapi.yaml", OpenApiController.class).getInputStream()) {
             JsonNode root = HoldfastJson.yamlMapper().readTree(yaml);
             if (oidc.issuer().isPresent() && oidc.clientId().isPresent()) {
@@ -43,7 +55,7 @@ public final class OpenApiController {
                                         + "/.well-known/openid-configuration");
                 root.withArray("/security").addObject().putArray("oidc");
             }
-            return HoldfastJson.jsonMapper().writeValueAsBytes(root);
+            return root;
         }
     }
 }

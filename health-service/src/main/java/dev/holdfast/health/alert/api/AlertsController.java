@@ -138,9 +138,7 @@ class AlertsController {
         return writes.execute(request, comment, change -> {
             // Searching the history would hold the revision lock for too long.
             Alert alert = change.resource(AlertResources.FIRING, id)
-                    .orElseThrow(() -> new ProblemException(
-                            NOT_FOUND,
-                            "Alert " + id + " is not firing; GET /api/v1/alerts lists the alerts that are."));
+                    .orElseThrow(() -> new ProblemException(NOT_FOUND, "Alert " + id + " is not firing."));
             request.preconditions().require("alert " + id, Optional.of(alert.version()));
             String message = "%s acknowledged alert %d (%s)%s"
                     .formatted(
@@ -161,9 +159,7 @@ class AlertsController {
     }
 
     private static Alert require(StateView view, long id) {
-        return find(view, id)
-                .orElseThrow(() -> new ProblemException(
-                        NOT_FOUND, "Alert " + id + " does not exist; GET /api/v1/alerts lists the firing alerts."));
+        return find(view, id).orElseThrow(() -> new ProblemException(NOT_FOUND, "Alert " + id + " does not exist."));
     }
 
     static Optional<Alert> find(StateView view, long id) {

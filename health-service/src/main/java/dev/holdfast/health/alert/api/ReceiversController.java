@@ -80,8 +80,7 @@ record ReceiversController(Receivers receivers, ReplicaReports reports) {
         return list().items().stream()
                 .filter(receiver -> receiver.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new ProblemException(
-                        NOT_FOUND, "There is no receiver with this name; GET /api/v1/receivers lists them."));
+                .orElseThrow(() -> new ProblemException(NOT_FOUND, "There is no receiver with this name."));
     }
 
     @PostMapping("/{id}/test")

@@ -157,7 +157,7 @@ record SilencesController(ClusterStateStore store, WriteExecutor writes) {
             ClusterAccess access = ClusterAccess.current();
             Predicate<Optional<ClusterId>> own = access.filter(change);
             if (!own.test(Signal.clusterOf(body.labels()))) {
-                throw access.selection().denial("a silence without one of them as labels.cluster");
+                throw access.selection().denial("a silence for all clusters or for another cluster");
             }
             int limit = access.isLimited() ? MAX_OF_TEAM : Page.MAX_LIMIT;
             List<Silence> active = active(change);
@@ -255,8 +255,6 @@ record SilencesController(ClusterStateStore store, WriteExecutor writes) {
         return view.resource(AlertResources.SILENCE, id)
                 .filter(silence -> silence.isActive(view.now()))
                 .map(silence -> silence.at(view.now()))
-                .orElseThrow(() -> new ProblemException(
-                        NOT_FOUND,
-                        "Silence " + id + " does not exist or has ended; GET /api/v1/silences lists the active ones."));
+                .orElseThrow(() -> new ProblemException(NOT_FOUND, "Silence " + id + " does not exist or has ended."));
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.health.alert.state.AlertView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Builds the request bodies of webhooks. */
@@ -21,7 +22,7 @@ final class Notifications {
                 settings.installation(),
                 now,
                 changes.stream()
-                        .map(alert -> AlertView.of(alert, List.of(), settings))
+                        .map(alert -> AlertView.of(alert.withSummary(summary(alert)), List.of(), settings))
                         .toList());
     }
 
@@ -32,10 +33,22 @@ final class Notifications {
                 changes.stream().map(alert -> slackLine(alert, settings)).collect(Collectors.joining("\n")));
     }
 
+    /** The stored summary describes the failure in the present tense, which is wrong once the alert has resolved. */
+    private static String summary(Alert alert) {
+        if (alert.resolvedAt().isEmpty()) {
+            return alert.summary();
+        }
+        String resource = new TreeMap<>(alert.labels())
+                .entrySet().stream()
+                        .map(label -> label.getKey() + " " + label.getValue())
+                        .collect(Collectors.joining(", "));
+        return alert.rule() + " has resolved" + (resource.isEmpty() ? "" : " for " + resource) + ".";
+    }
+
     private static String slackLine(Alert alert, AlertSettings settings) {
         // These three characters start links and mentions, and a summary can quote a node's response.
         String summary =
-                alert.summary().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+                summary(alert).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         return alert.resolvedAt().isPresent()
                 ? "*RESOLVED* [%s] %s".formatted(settings.installation(), summary)
                 : "*%s* [%s] %s Next: `%s` <%s|Console> <%s|Runbook>"

@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * @param state whether the condition still holds
  * @param severity severity of the rule when the alert fired
  * @param labels affected resource, by {@code region}, {@code cluster}, {@code node}, {@code plan} or {@code component}
- * @param summary description of the condition when the alert fired
+ * @param summary description of the condition when the alert fired. In a notification of a resolved alert, a statement
+ *     that it has resolved.
  * @param clusterLabels labels that the affected cluster had when the alert fired, such as its team
  * @param nextCommand command to run first. It changes nothing.
  * @param consoleUrl link to the affected resource in the console

@@ -26,6 +26,9 @@ public final class Operations {
      */
     public static final String APPROVAL_PATH = "approvalPath";
 
+    /** The command that corresponds to a step's {@link #APPROVAL_PATH}, for messages. Steps stored by 0.1.0 lack it. */
+    public static final String APPROVAL_COMMAND = "approvalCommand";
+
     /** The parameter of an operation that cannot be canceled in its current state. It says what to do instead. */
     public static final String INSTEAD_OF_CANCEL = "insteadOfCancel";
 
@@ -47,8 +50,8 @@ public final class Operations {
         lockHolder(view, locks).ifPresent(other -> {
             throw new ProblemException(
                     ProblemCode.OPERATION_IN_PROGRESS,
-                    ("%s %s, started by %s, is in progress on %s (state %s). Wait for it at"
-                                    + " /api/v1/operations/%s, or cancel it.")
+                    ("%s %s, started by %s, is in progress on %s (state %s). Run"
+                                    + " `holdfast wait operation %s`, or cancel it.")
                             .formatted(
                                     other.type(),
                                     other.id(),
@@ -137,8 +140,11 @@ public final class Operations {
     public static Operation confirm(StateChange change, OperationId id, Optional<String> stepId, String operator) {
         Operation operation = require(change, id);
         for (OperationStep step : operation.steps()) {
-            if (step.awaitingApproval() && step.parameters().get(APPROVAL_PATH) instanceof String path) {
-                throw notAccepted(operation, "confirm. Use POST " + path.replace("{id}", id.toString()));
+            if (step.awaitingApproval() && step.parameters().containsKey(APPROVAL_PATH)) {
+                String advice = step.parameters().get(APPROVAL_COMMAND) instanceof String command
+                        ? ". Use " + command.replace("{id}", id.toString())
+                        : "";
+                throw notAccepted(operation, "confirm, because the waiting step has its own approval" + advice);
             }
         }
         return approve(change, operation, stepId, operator);

@@ -1,6 +1,5 @@
 package dev.holdfast.platform.postgres;
 
-import java.util.Collections;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -28,6 +27,7 @@ import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationSubject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -143,8 +143,7 @@ public final class SnapshotCodec {
     }
 
     private static ProblemException foreignFile(String reason) {
-        return invalid("The file is not a control-plane snapshot: %s. Send the unmodified response of GET %s."
-                .formatted(reason, ControlPlaneSnapshots.PATH));
+        return invalid("The file is not a control-plane snapshot: %s. Send an unmodified export.".formatted(reason));
     }
 
     private static ProblemException invalid(String detail) {

@@ -280,7 +280,8 @@ class PostgresStoreSpecificsIT {
             locker.setAutoCommit(false);
             statement.execute("SELECT FROM revision_counter FOR UPDATE");
 
-            assertThat(opened.warmUp().runAndRollBack(StoreWarmUp::writeAndRead)).isTrue();
+            assertThat(opened.warmUp().runAndRollBack(StoreWarmUp::writeAndRead))
+                    .isTrue();
 
             assertThat(opened.store().<ClusterState>read(ClusterStateReplica::readAll))
                     .isEqualTo(ClusterState.EMPTY);

@@ -42,8 +42,7 @@ record ApplicationService(DocumentProcessor documents) {
     static Application require(StateView view, ClusterId id) {
         return view.resource(RegionResources.APPLICATION, id)
                 .orElseThrow(() -> new ProblemException(
-                        ProblemCode.APPLICATION_NOT_FOUND,
-                        "Application " + id + " does not exist; GET /api/v1/applications lists all applications."));
+                        ProblemCode.APPLICATION_NOT_FOUND, "Application " + id + " does not exist."));
     }
 
     static ApplicationView toView(StateView view, Application application) {

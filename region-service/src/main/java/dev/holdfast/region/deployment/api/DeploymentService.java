@@ -61,8 +61,7 @@ record DeploymentService(DocumentProcessor documents, KubernetesDeployer kuberne
                                 number));
         return found.orElseThrow(() -> new ProblemException(
                 ProblemCode.DEPLOYMENT_NOT_FOUND,
-                "Deployment " + id + " does not exist; GET /api/v1/deployments?application=ID "
-                        + "lists the deployments of an application."));
+                "Deployment " + id + " does not exist. `holdfast rollout history APPLICATION` lists the IDs."));
     }
 
     private static Optional<Long> parseNumber(String text) {

@@ -54,9 +54,7 @@ record HostService(DocumentProcessor documents) {
 
     private static Host require(StateView view, HostId id) {
         return view.resource(RegionResources.HOST, id)
-                .orElseThrow(() -> new ProblemException(
-                        ProblemCode.HOST_NOT_FOUND,
-                        "Host " + id + " does not exist; GET /api/v1/hosts lists all hosts."));
+                .orElseThrow(() -> new ProblemException(ProblemCode.HOST_NOT_FOUND, "Host " + id + " does not exist."));
     }
 
     ResponseEntity<HostView> declare(StateChange change, Preconditions preconditions, HostId id, HostSpec declared) {

@@ -40,9 +40,8 @@ record InstanceOutputReader(ClusterStateStore store, HostAgentClients clients) {
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.NODE_NOT_FOUND,
-                        ("No host runs instance %s of application %s; GET "
-                                        + "/api/v1/applications/%s lists its instances. For pods, use kubectl "
-                                        + "logs.")
+                        ("No host runs instance %s of application %s; `holdfast describe application %s` lists its"
+                                        + " instances. For pods, use kubectl logs.")
                                 .formatted(instance, application, application)));
     }
 }

@@ -42,8 +42,11 @@ record PreviewSteps(
         return List.of(
                 BackupOperations.step(OPEN, Optional.empty(), step),
                 BackupOperations.step(AWAIT_APPROVAL, Optional.empty(), OPEN)
-                        .withMergedParameters(
-                                Map.of(Operations.APPROVAL_PATH, RestoresController.PATH + "/{id}/approve")),
+                        .withMergedParameters(Map.of(
+                                Operations.APPROVAL_PATH,
+                                RestoresController.PATH + "/{id}/approve",
+                                Operations.APPROVAL_COMMAND,
+                                "`holdfast approve {id}`")),
                 BackupOperations.step(CLOSE, Optional.empty(), AWAIT_APPROVAL));
     }
 

@@ -101,7 +101,7 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
         send("operate", PATH + "/" + id + "/approve", CONFIRMED).andExpect(status().isForbidden());
         send("operate", "/api/v1/operations/" + id + "/confirm", "{}")
                 .andExpect(status().isConflict())
-                .andExpect(jsonPath("$.detail", containsString(PATH + "/" + id + "/approve")));
+                .andExpect(jsonPath("$.detail", containsString("`holdfast approve " + id + "`")));
         approve(id, "{}").andExpect(jsonPath("$.code").value("confirmation-required"));
         approve(id, "{\"confirm\": \"other\"}").andExpect(jsonPath("$.code").value("confirmation-required"));
         send("admin", PATH + "/" + id + "/approve?dryRun=true", "{}").andExpect(status().isOk());

@@ -215,7 +215,8 @@ final class SnapshotImporter {
         if (imported.containsKey("deployment")) {
             warnings.add(
                     "Instances that were started after the export receive no traffic and are not stopped. Deploy the"
-                            + " current release of each application, or POST /api/v1/applications/ID/resume to run the release in the snapshot");
+                            + " current release of each application, or resume the release in the snapshot as"
+                            + " docs/guides/control-plane-snapshots.md describes");
         }
     }
 

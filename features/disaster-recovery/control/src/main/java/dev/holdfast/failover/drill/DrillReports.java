@@ -91,7 +91,6 @@ public final class DrillReports {
         return list(view, plan).stream()
                 .filter(report -> report.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new ProblemException(
-                        NOT_FOUND, "Drill " + id + " does not exist; GET /api/v1/drills lists all drills."));
+                .orElseThrow(() -> new ProblemException(NOT_FOUND, "Drill " + id + " does not exist."));
     }
 }

@@ -95,7 +95,8 @@ class DrillTest extends DrPlanTestBase {
         assertThat(report.rto().verdict()).isEqualTo(Verdict.MET);
         assertThat(report.rpo().verdict()).isEqualTo(Verdict.MET);
         assertThat(report.rpo().measured()).hasValue(Duration.ZERO);
-        assertThat(report.notes()).containsExactly("Primaries that step promote moved are not moved back.");
+        assertThat(report.notes())
+                .containsExactly("Step promote moved the primary of cluster db. The drill does not move it back.");
     }
 
     @Test
@@ -306,6 +307,25 @@ class DrillTest extends DrPlanTestBase {
 
         assertThat(report.state()).isEqualTo(State.SUCCEEDED);
         assertThat(List.of(report.rto().verdict(), report.rpo().verdict())).containsOnly(Verdict.INCONCLUSIVE);
+        assertThat(report.notes()).isEmpty();
+    }
+
+    @Test
+    void failedPromotionIsNotReportedAsMovedPrimary() {
+        OperationId id = drillUntilApproval("""
+                - {id: approve, approval: {message: Continue?}}
+                - {id: promote, switchover: {cluster: db}}
+                """);
+        clusters.agent(db, "b").crash();
+        clusters.agent(db, "c").crash();
+        confirm(id);
+        runUntil(() -> {
+            clusters.advanceClock(Duration.ofSeconds(5));
+            return operation(id).state().isFinal();
+        });
+
+        assertThat(report(id).notes())
+                .containsExactly("Step promote did not complete. Check which node is the primary of cluster db.");
     }
 
     @Test

@@ -99,8 +99,7 @@ final class UpgradeOperations {
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.OPERATION_NOT_FOUND,
-                        "Cluster " + source + " is not the source of an unfinished upgrade. See /api/v1/clusters/"
-                                + source + "/upgrades."));
+                        "Cluster " + source + " is not the source of an unfinished upgrade."));
     }
 
     /**
@@ -153,8 +152,9 @@ final class UpgradeOperations {
         if (operation.state() != OperationState.WAITING_FOR_OPERATOR) {
             throw new ProblemException(
                     ProblemCode.OPERATION_NOT_WAITING,
-                    "The upgrade is " + operation.state() + ". Wait until it awaits approval at /api/v1/operations/"
-                            + operation.id() + ".");
+                    "The upgrade is " + operation.state()
+                            + ". Wait until it awaits approval; `holdfast describe operation " + operation.id()
+                            + "` shows its steps.");
         }
         Upgrade upgrade = UpgradeStore.upgradeOf(operation);
         if (upgrade.hasCutOver() != cutOver) {
@@ -177,7 +177,9 @@ final class UpgradeOperations {
                 UpgradeSteps.AWAIT_APPROVAL,
                 Map.of(
                         Operations.APPROVAL_PATH,
-                        "/api/v1/clusters/" + source + "/upgrades/cutover, rollback or finish"));
+                        "/api/v1/clusters/" + source + "/upgrades/cutover, rollback or finish",
+                        Operations.APPROVAL_COMMAND,
+                        "`holdfast upgrade " + source + " --cutover`, `--rollback` or `--finish`"));
         append(steps, UpgradeSteps.CLEAN_UP_SERVING, UpgradeSteps.CLEAN_UP_SERVING, Map.of());
         append(steps, UpgradeSteps.CLEAN_UP_SUBSCRIBER, UpgradeSteps.CLEAN_UP_SUBSCRIBER, Map.of());
     }

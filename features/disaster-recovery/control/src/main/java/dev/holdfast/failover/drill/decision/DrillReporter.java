@@ -142,7 +142,8 @@ public final class DrillReporter {
                         objective,
                         ends.values().stream().max(Comparator.naturalOrder()),
                         missing.isEmpty(),
-                        "The longest chain of waits and scratch restores, each until its database was open."
+                        "The time that the plan's waits and restores would take in their declared order. Each restore"
+                                + " was timed in a scratch instance, until its database accepted connections."
                                 + unmeasured(missing))
                 : Measurement.of(
                         objective,
@@ -186,13 +187,15 @@ public final class DrillReporter {
             if (step.attempts() == 0) {
                 continue;
             }
-            boolean movesPrimaries = (declaration.promotion().isPresent() && !hadNoEffect(step))
-                    || declaration
-                            .evacuation()
-                            .filter(evacuation -> evacuation.movePrimaries().orElse(true))
-                            .isPresent();
-            if (movesPrimaries) {
-                notes.add("Primaries that step " + step.id() + " moved are not moved back.");
+            declaration
+                    .promotion()
+                    .flatMap(promotion -> promotionNote(step, promotion))
+                    .ifPresent(notes::add);
+            if (declaration
+                    .evacuation()
+                    .filter(evacuation -> evacuation.movePrimaries().orElse(true))
+                    .isPresent()) {
+                notes.add("If step " + step.id() + " moved primaries to another region, they stay there.");
             }
             if (declaration.http().isPresent()) {
                 notes.add("The HTTP call of step " + step.id() + " is not undone.");
@@ -204,5 +207,16 @@ public final class DrillReporter {
             }
         }
         return notes;
+    }
+
+    private static Optional<String> promotionNote(OperationStep step, DrStep.Promotion promotion) {
+        if (RunStep.stored(step, PromotionStep.LOSSLESS).isPresent()) {
+            return Optional.of("Step %s moved the primary of cluster %s. The drill does not move it back."
+                    .formatted(step.id(), promotion.cluster()));
+        }
+        return step.state().isFinal() && !hadNoEffect(step)
+                ? Optional.of("Step %s did not complete. Check which node is the primary of cluster %s."
+                        .formatted(step.id(), promotion.cluster()))
+                : Optional.empty();
     }
 }

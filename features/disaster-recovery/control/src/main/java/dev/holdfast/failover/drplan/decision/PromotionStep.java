@@ -144,8 +144,9 @@ public final class PromotionStep extends DeclaredStep {
             return Optional.empty();
         }
         if (requestEpoch(current).isEmpty()) {
-            return failed("The %s did not promote %s: the primary is %s and the phase is %s. See /api/v1/failovers."
-                    .formatted(step.kind(), promotion.describeDestination(), primary, current.phase()));
+            return failed(
+                    "The %s did not promote %s: the primary is %s and the phase is %s. See `holdfast get failovers`."
+                            .formatted(step.kind(), promotion.describeDestination(), primary, current.phase()));
         }
         if (promotion.region().isPresent() && bestStandbyInRegion(current).isEmpty()) {
             return failed("Cluster %s has no healthy, eligible standby in region %s."

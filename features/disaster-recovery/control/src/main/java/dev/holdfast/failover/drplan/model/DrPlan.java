@@ -30,7 +30,6 @@ public record DrPlan(DrPlanId id, DrPlanSpec declaration, Revision version) {
      */
     public static DrPlan require(StateView view, DrPlanId id) {
         return view.resource(TYPE, id)
-                .orElseThrow(() -> new ProblemException(
-                        NOT_FOUND, "DR plan " + id + " does not exist; GET /api/v1/dr-plans lists all plans."));
+                .orElseThrow(() -> new ProblemException(NOT_FOUND, "DR plan " + id + " does not exist."));
     }
 }
