@@ -24,7 +24,10 @@ export function riskCount() {
   if (error) {
     return badge("unknown", "warning");
   }
-  const risks = data?.items.filter(isRisk) ?? [];
+  if (!data) {
+    return badge("checking");
+  }
+  const risks = data.items.filter(isRisk);
   const tone = risks[0]?.severity === "CRITICAL" ? "danger" : "warning";
   return risks.length === 0 ? nothing : badge(plural(risks.length, "risk"), tone);
 }

@@ -54,7 +54,7 @@ class TeamAccessIT {
     private static final Pattern OWNED = Pattern.compile(
             "/api/v1/(clusters|nodes|applications|deployments|operations|restores|failovers|incidents|alerts|silences|snapshots|gateway/clusters|gateway/nodes)/\\{.*");
     private static final Pattern OPEN =
-            Pattern.compile("GET /api/v1/(regions(/\\{id})?|observers|alert-rules.*|failovers/pause|caller"
+            Pattern.compile("GET /api/v1/(regions(/\\{id})?|observers|alert-rules.*|failovers/pause|caller|diagnosis"
                     + "|clusters|nodes|applications|deployments|operations|restores|failovers|incidents|availability|alerts|risks|silences"
                     + "|ownerships|journal(/stream)?|status(/stream)?|gateway/(nodes|traffic|outcomes))");
     private static final Set<String> NAME_THEIR_CLUSTER =
