@@ -29,6 +29,7 @@ const DETAIL_EVENTS = new Set([
   "EVACUATION_CHANGED",
   "NODE_SYNCHRONIZED",
   "BACKUP_VERIFIED",
+  "OBJECTS_APPLIED",
   "ALERT_FIRED",
   "ALERT_RESOLVED",
 ]);
@@ -66,13 +67,14 @@ function load({ path, filter = ({ cluster }) => ({ cluster }) }, parameters, lim
 
 const timeOf = (item) => Date.parse(item.startedAt ?? item.at);
 
-function entryList(entries) {
+/** @param isBrief whether to omit the attributes and the evidence of events */
+function entryList(entries, isBrief = false) {
   return entries.length === 0
     ? empty("Nothing is recorded.")
     : activityList(
         entries,
         ({ item, source }) => `${source.path} ${item.id ?? item.revision} ${item.state}`,
-        ({ item, source }) => source.view(item),
+        ({ item, source }) => source.view(item, isBrief),
       );
 }
 
@@ -114,7 +116,7 @@ export function mergedTimeline(cluster, count = PAGE_SIZE) {
     .sort((a, b) => timeOf(b.item) - timeOf(a.item));
   return html`
     ${error && notice("warning", `This list is incomplete or outdated: ${error.message}`)}
-    ${entryList(entries.slice(0, count))}
+    ${entryList(entries.slice(0, count), count < PAGE_SIZE)}
   `;
 }
 
@@ -167,7 +169,10 @@ function alertEntry({ rule, severity, summary, startedAt, resolvedAt, acknowledg
 }
 
 /** Each attribute of the event links to the events that share it. */
-function eventEntry(event) {
+function eventEntry(event, isBrief) {
+  if (isBrief) {
+    return entry(html`<div class="clamped">${event.message}</div>`, event.at, event.actor);
+  }
   const filter = (name) =>
     event[name] &&
     html`

@@ -112,7 +112,7 @@ public final class Demo {
         out.println(
                 lostNothing
                         ? "Nothing was lost."
-                        : "FAILED: %d requests failed, and %d rows were lost.".formatted(failedRequests, lostRows));
+                        : "FAILED. Failed requests: %d. Lost rows: %d.".formatted(failedRequests, lostRows));
         return lostNothing;
     }
 

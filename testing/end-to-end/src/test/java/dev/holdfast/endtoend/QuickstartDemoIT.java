@@ -82,7 +82,7 @@ class QuickstartDemoIT {
                         return demo.isDone();
                     });
 
-            assertThat(demo.get().output()).containsPattern("FAILED: 0 requests failed, and [1-9]\\d* rows were lost");
+            assertThat(demo.get().output()).containsPattern("FAILED. Failed requests: 0. Lost rows: [1-9]");
             assertThat(demo.get().status()).isEqualTo(1);
             assertNoRisks(quickstart.control());
         }
