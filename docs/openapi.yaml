@@ -3699,6 +3699,33 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
     x-service: "region-service"
+  /api/v1/diagnosis:
+    get:
+      tags:
+      - "Status"
+      summary: "List all risks with their remedies"
+      description: "Returns what `holdfast doctor` and the console show. It asks every PostgreSQL agent, which can take 15 s. What cannot be checked is a finding too, so it also works while the store or a control service is down."
+      operationId: "getDiagnosis"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        description: "Check only this cluster and the control plane."
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Diagnosis"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "gateway-service"
   /api/v1/dr-plans:
     get:
       tags:
@@ -11002,6 +11029,49 @@ components:
           $ref: "#/components/schemas/ClusterStatus"
           description: "The observed state."
       description: "A cluster and the state of its nodes and its primary."
+    ClusterWarning:
+      type: "object"
+      properties:
+        summary:
+          type: "string"
+          description: "What is wrong, as a phrase about the cluster."
+        remedy:
+          type: "string"
+          description: "Suggested operator action. May be empty."
+        rule:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
+          - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
+          - "AGENT_UNREACHABLE"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_STALLED"
+          - "ERROR_BUDGET_FAST_BURN"
+          - "ERROR_BUDGET_SLOW_BURN"
+          - "RECEIVER_FAILING"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "Alert rule that reports the same risk, if any."
+        critical:
+          type: "boolean"
+          description: "Whether clients are affected."
+      description: "A risk of a cluster that a gateway knows even while the control services are down."
     CommandResponse:
       type: "object"
       properties:
@@ -11434,6 +11504,15 @@ components:
           type: "string"
           description: "The reason for a rollback; absent if nothing failed, including when an operator requested it."
       description: "The progress of a deployment in one region."
+    Diagnosis:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Finding"
+          description: "Findings, the worst first. Within a severity, faults of single components precede their effects."
+      description: "All current risks, with one finding for each cause."
     DivergedWal:
       type: "object"
       properties:
@@ -13125,6 +13204,30 @@ components:
           type: "string"
           description: "Rule that the value violates."
       description: "A validation error for one field."
+    Finding:
+      type: "object"
+      properties:
+        severity:
+          type: "string"
+          enum:
+          - "CRITICAL"
+          - "UNKNOWN"
+          - "WARNING"
+          - "NOTE"
+          description: "`CRITICAL` needs action now, `UNKNOWN` could not be checked, `WARNING` reduces the redundancy or may become critical, and `NOTE` is a risk only under conditions that Holdfast cannot check."
+        subject:
+          type: "string"
+          description: "Component at fault, such as `node db-1` or `cluster db`."
+        summary:
+          type: "string"
+          description: "What is wrong."
+        next:
+          type: "string"
+          description: "Safest next step. May be empty."
+        runbookUrl:
+          type: "string"
+          description: "Link to the runbook. Absent if there is none."
+      description: "One risk."
     FixedResponse:
       type: "object"
       properties:
@@ -19524,6 +19627,11 @@ components:
           items:
             $ref: "#/components/schemas/StatusViewNodeStatus"
           description: "Nodes, sorted by ID."
+        warnings:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ClusterWarning"
+          description: "Risks that follow from the other fields."
       description: "The status of a cluster."
     StatusViewNodeStatus:
       type: "object"

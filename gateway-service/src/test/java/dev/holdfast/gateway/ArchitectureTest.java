@@ -13,10 +13,14 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.model.postgres.Digest;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.Hold;
+import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterDependencies;
 import dev.holdfast.model.topology.NodePhase;
@@ -105,13 +109,17 @@ class ArchitectureTest {
                     "dev.holdfast.model.traffic")
             .or(belongToAnyOf(
                     AdminState.class,
+                    AlertType.class,
                     ClusterDependencies.class,
                     Digest.class,
+                    FailoverPhase.class,
                     FencingToken.class,
                     HealthStatus.class,
+                    Hold.class,
                     Listeners.class,
                     NodePhase.class,
-                    NodeRole.class));
+                    NodeRole.class,
+                    ScheduledSwitchover.class));
 
     @ArchTest
     static final ArchRule usesNoStoredResource = noClasses()
