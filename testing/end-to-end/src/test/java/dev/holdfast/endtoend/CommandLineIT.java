@@ -287,6 +287,6 @@ class CommandLineIT {
         assertThat(holdfast.run("status db"))
                 .contains("primary " + quickstart.databaseControl().primaryNode())
                 .containsPattern("STANDBY .* \\d+ (B|KiB) +reachable\n");
-        assertThat(holdfast.run("switchover db --to node-1", "", 3).err()).contains("target: ", "node-1");
+        assertThat(holdfast.run("switchover db --to node-1", "", 3).err()).contains("--to: ", "node-1");
     }
 }
