@@ -30,7 +30,7 @@ record Diagnosis(List<Finding> items) {
     /** Readiness conditions that the agents' findings or the cluster's warnings already state. */
     private static final Set<String> STATED_ELSEWHERE = Set.of("PRIMARY_UNAVAILABLE", "PAUSED");
 
-    /** How many further unhealthy nodes a finding names. It counts the rest. */
+    /** How many unhealthy nodes a finding names. It counts the rest. */
     private static final int NODES_NAMED = 10;
 
     static Diagnosis of(StatusView status, Reports reports) {
@@ -126,7 +126,8 @@ record Diagnosis(List<Finding> items) {
                 .map(agent -> new Finding(
                         critical ? CRITICAL : WARNING,
                         "node " + text(agent, "node"),
-                        text(agent, "finding") + "." + describeHealth(cluster, text(agent, "node")),
+                        text(agent, "finding").replaceFirst("\\.?$", ".")
+                                + describeHealth(cluster, text(agent, "node")),
                         text(agent, "remedy")))
                 .toList();
     }
@@ -156,24 +157,24 @@ record Diagnosis(List<Finding> items) {
                     findings.add(finding);
                 }
             } else {
-                String outage = outages.isEmpty() ? "" : finding.summary() + " ";
-                findings.add(finding.withSummary(outage + describeNodes(nodes)));
+                // The summary of an outage has the reasons already.
+                findings.add(finding.withSummary(finding.summary()
+                        + (outages.isEmpty()
+                                ? listNodes("Also unhealthy", nodes.subList(1, nodes.size()))
+                                : listNodes("Unhealthy", nodes))));
             }
         }
         return findings;
     }
 
-    private static String describeNodes(List<JsonNode> nodes) {
-        String others = nodes.stream()
-                .skip(1)
-                .limit(NODES_NAMED)
-                .map(node -> text(node, "labels/node"))
-                .collect(Collectors.joining(", "));
-        int unnamed = nodes.size() - 1 - NODES_NAMED;
-        return text(nodes.getFirst(), "summary")
-                + (others.isEmpty()
-                        ? ""
-                        : " Also unhealthy: " + others + (unnamed > 0 ? " and " + unnamed + " more." : "."));
+    private static String listNodes(String title, List<JsonNode> nodes) {
+        String end = nodes.size() > NODES_NAMED ? " and " + (nodes.size() - NODES_NAMED) + " more." : ".";
+        return nodes.isEmpty()
+                ? ""
+                : nodes.stream()
+                        .limit(NODES_NAMED)
+                        .map(node -> text(node, "labels/node"))
+                        .collect(Collectors.joining(", ", " " + title + ": ", end));
     }
 
     private static List<JsonNode> select(List<JsonNode> risks, AlertType rule, String cluster) {

@@ -48,7 +48,7 @@ class DiagnosisTest {
 
         assertThat(diagnose(true, ""))
                 .containsExactlyInAnyOrder(
-                        "CRITICAL cluster a: Down. Refused. Also unhealthy: a2, a3, a4, a5, a6, a7, a8, a9, a10, a11 and 2 more.",
+                        "CRITICAL cluster a: Down. Unhealthy: a1, a2, a3, a4, a5, a6, a7, a8, a9, a10 and 3 more.",
                         "WARNING node b1: Refused. Also unhealthy: b2.",
                         "WARNING node c1: Refused.");
     }
