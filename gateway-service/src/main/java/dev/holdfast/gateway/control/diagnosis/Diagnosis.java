@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -144,24 +145,22 @@ record Diagnosis(List<Finding> items) {
 
     /** The unhealthy nodes of a cluster become one finding, or a part of the finding that the cluster is down. */
     private static List<Finding> ofRisks(List<JsonNode> risks) {
+        Map<String, List<JsonNode>> unhealthy = byCluster(risks, AlertType.NODE_DOWN);
+        Map<String, List<JsonNode>> outages = byCluster(risks, AlertType.CLUSTER_DOWN);
         List<Finding> findings = new ArrayList<>();
         for (JsonNode risk : risks) {
             String cluster = text(risk, "labels/cluster");
-            List<JsonNode> nodes = select(risks, AlertType.NODE_DOWN, cluster);
-            List<JsonNode> outages = select(risks, AlertType.CLUSTER_DOWN, cluster);
-            JsonNode leading =
-                    Stream.concat(outages.stream(), nodes.stream()).findFirst().orElse(risk);
-            Finding finding = ofRisk(risk);
-            if (!risk.equals(leading) || nodes.isEmpty()) {
-                if (!nodes.contains(risk)) {
-                    findings.add(finding);
-                }
-            } else {
+            List<JsonNode> nodes = unhealthy.getOrDefault(cluster, List.of());
+            if (!nodes.isEmpty()
+                    && risk.equals(outages.getOrDefault(cluster, nodes).getFirst())) {
                 // The summary of an outage has the reasons already.
-                findings.add(finding.withSummary(finding.summary()
-                        + (outages.isEmpty()
-                                ? listNodes("Also unhealthy", nodes.subList(1, nodes.size()))
-                                : listNodes("Unhealthy", nodes))));
+                String names = outages.containsKey(cluster)
+                        ? listNodes("Unhealthy", nodes)
+                        : listNodes("Also unhealthy", nodes.subList(1, nodes.size()));
+                Finding finding = ofRisk(risk);
+                findings.add(finding.withSummary(finding.summary() + names));
+            } else if (!hasRule(risk, AlertType.NODE_DOWN)) {
+                findings.add(ofRisk(risk));
             }
         }
         return findings;
@@ -177,11 +176,14 @@ record Diagnosis(List<Finding> items) {
                         .collect(Collectors.joining(", ", " " + title + ": ", end));
     }
 
-    private static List<JsonNode> select(List<JsonNode> risks, AlertType rule, String cluster) {
+    private static Map<String, List<JsonNode>> byCluster(List<JsonNode> risks, AlertType rule) {
         return risks.stream()
-                .filter(risk -> text(risk, "rule").equals(rule.name())
-                        && text(risk, "labels/cluster").equals(cluster))
-                .toList();
+                .filter(risk -> hasRule(risk, rule))
+                .collect(Collectors.groupingBy(risk -> text(risk, "labels/cluster")));
+    }
+
+    private static boolean hasRule(JsonNode risk, AlertType rule) {
+        return risk.path("rule").asString("").equals(rule.name());
     }
 
     private static Finding ofRisk(JsonNode risk) {
@@ -224,7 +226,7 @@ record Diagnosis(List<Finding> items) {
         return cluster.warnings().stream()
                 .filter(warning -> warning.rule().stream()
                         .allMatch(rule ->
-                                select(risks, rule, cluster.id().value()).isEmpty()))
+                                !byCluster(risks, rule).containsKey(cluster.id().value())))
                 .map(warning -> new Finding(
                         warning.critical() ? CRITICAL : WARNING,
                         "cluster " + cluster.id(),
