@@ -74,11 +74,13 @@ class StalledNodeIT {
                 .handle((response, failure) -> failure == null ? response.statusCode() : 0);
     }
 
+    /** Returns the statuses, of which the last belongs to a request that was sent after the ejection. */
     private List<Integer> sendUntilEjected(String method, Duration timeout) {
         List<CompletableFuture<Integer>> sent = new ArrayList<>();
         await().pollInterval(Duration.ofMillis(50))
                 .atMost(TIMEOUT)
                 .until(() -> sent.add(send(method, "/", timeout)) && isEjected());
+        sent.add(send(method, "/", timeout));
         return sent.stream().map(CompletableFuture::join).toList();
     }
 
