@@ -68,6 +68,8 @@ public class ApiProxyConfiguration {
             MeterRegistry meters) {
         ReplicaSelector<URI> replicaSelector =
                 new ReplicaSelector<>(upstream.service(), settings.avoidFailedFor(), System::nanoTime, meters);
+        ReplicaAttempts attempts = new ReplicaAttempts(
+                upstream, addresses.apply(upstream.serviceId()), replicaSelector, settings.perTryTimeout());
         // The URI is a placeholder, which the replica filter replaces with a real address.
         return Route.async()
                 .id(upstream.service())
@@ -80,7 +82,7 @@ public class ApiProxyConfiguration {
                     return UpstreamService.forPath(path).equals(Optional.of(upstream));
                 })
                 .filter(new RequestLimitsFilter(upstream, settings, shutdown))
-                .filter(new ReplicaRetryFilter(upstream, addresses, replicaSelector, settings.perTryTimeout()))
+                .filter(new ReplicaRetryFilter(attempts, addresses.apply(ServiceId.FAILOVER)))
                 .build();
     }
 }

@@ -341,7 +341,7 @@ class ApiProxyTest {
     @Test
     void logsWhyReplicaDidNotRespond() {
         WebTestClient client = gateway("region", List.of(FakeUpstream.unusedAddress()));
-        Logger logger = (Logger) LoggerFactory.getLogger(ReplicaRetryFilter.class);
+        Logger logger = (Logger) LoggerFactory.getLogger(ReplicaAttempts.class);
         ListAppender<ILoggingEvent> appender = new ListAppender<>();
         appender.start();
         logger.addAppender(appender);

@@ -59,7 +59,7 @@ class DiagnosisApiTest {
                         "CRITICAL",
                         "failover is blocked",
                         "UNKNOWN",
-                        "Cannot check processes: No replica responds.",
+                        "Cannot check processes: No replica of region-service is",
                         "Cannot check store and 2 more",
                         "Run `holdfast get drills`.",
                         "drill-objective-missed.md")
