@@ -44,8 +44,11 @@ record Diagnosis(List<Finding> items) {
                 .filter(risk -> !diagnosed.contains(subjectOf(risk)) || isCritical(risk))
                 .toList();
         findings.addAll(ofRisks(risks));
+        Map<String, List<JsonNode>> risksByCluster =
+                risks.stream().collect(Collectors.groupingBy(risk -> text(risk, "labels/cluster")));
         for (ClusterStatus cluster : status.clusters()) {
-            Stream.concat(ofReadiness(cluster, reports), ofWarnings(cluster, risks))
+            List<JsonNode> ownRisks = risksByCluster.getOrDefault(cluster.id().value(), List.of());
+            Stream.concat(ofReadiness(cluster, reports), ofWarnings(cluster, ownRisks))
                     .filter(finding -> !diagnosed.contains(finding.subject()))
                     .filter(finding -> findings.stream().noneMatch(known -> states(known, finding, cluster)))
                     .forEach(findings::add);
@@ -222,11 +225,11 @@ record Diagnosis(List<Finding> items) {
                         text(condition, "remedy")));
     }
 
+    /** Omits the warnings that one of the cluster's risks already states. */
     private static Stream<Finding> ofWarnings(ClusterStatus cluster, List<JsonNode> risks) {
         return cluster.warnings().stream()
-                .filter(warning -> warning.rule().stream()
-                        .allMatch(rule ->
-                                !byCluster(risks, rule).containsKey(cluster.id().value())))
+                .filter(warning ->
+                        warning.rule().stream().noneMatch(rule -> risks.stream().anyMatch(risk -> hasRule(risk, rule))))
                 .map(warning -> new Finding(
                         warning.critical() ? CRITICAL : WARNING,
                         "cluster " + cluster.id(),

@@ -28,6 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -79,6 +80,7 @@ public final class DiagnosisController {
                         CONCURRENT_REQUESTS)
                 .take(status.storeReachable() ? TIMEOUT : TIMEOUT_WITHOUT_STORE)
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue)
+                .publishOn(Schedulers.boundedElastic())
                 // The status is read again, because waiting may have taken long.
                 .map(responses ->
                         Diagnosis.of(select(source.statusOf(readable), cluster), toReports(paths, responses)));
