@@ -20,6 +20,10 @@ export function nodeStateBadge(state, text = state) {
   );
 }
 
+/** An enabled primary has no button, because it receives writes regardless of its admin state. */
+export const nodeActionButton = (node) =>
+  node.role === "PRIMARY" && node.adminState === "ENABLED" ? nothing : actionButton(nodeAction(node));
+
 /** @param replication the `standbys` and `agents` of a PostgreSQL cluster; undefined for other clusters */
 export function nodesCard(cluster, parameters, replication) {
   const groups = groupByState(cluster.members);
@@ -41,9 +45,7 @@ export function nodesCard(cluster, parameters, replication) {
     `,
     // A global gateway counts requests for the regional gateways, not for the nodes behind them.
     "In flight": (node) => (isGlobalGateway() && node.outstanding === 0 ? "–" : formatNumber(node.outstanding)),
-    // A primary receives writes regardless of its admin state.
-    Actions: (node) =>
-      node.role === "PRIMARY" && node.adminState === "ENABLED" ? nothing : actionButton(nodeAction(node)),
+    Actions: nodeActionButton,
   };
   const count = (state) => formatNumber(groups.find((group) => group.state === state)?.nodes.length ?? 0);
   const states = [

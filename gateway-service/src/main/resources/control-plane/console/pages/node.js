@@ -1,8 +1,6 @@
-import { actionButton } from "../actions/dialog.js";
-import { nodeAction } from "../actions/operations.js";
 import { hasScopeFor } from "../caller.js";
 import { explainNodeState, nodeState } from "../components/node-state.js";
-import { nodeStateBadge } from "../components/node-table.js";
+import { nodeActionButton, nodeStateBadge } from "../components/node-table.js";
 import { risksOfCard } from "../components/risks.js";
 import { ago, badge, card, empty, facts, heading, link, loaded, note, notice, table } from "../components/widgets.js";
 import { formatDuration, label } from "../format.js";
@@ -18,8 +16,6 @@ export function nodePage({ id, status }) {
     return html`${heading(`Node ${id}`)}${notice("warning", "This gateway knows no such node.")}`;
   }
   const node = cluster.members.find((member) => member.id === id);
-  // A primary receives writes regardless of its admin state.
-  const actions = node.role === "PRIMARY" && node.adminState === "ENABLED" ? nothing : actionButton(nodeAction(node));
   const summary = facts({
     Cluster: link("clusters", cluster.id),
     Role: label(node.role),
@@ -29,7 +25,7 @@ export function nodePage({ id, status }) {
   });
   const events = html`<a href=${href("activity", "", { kind: "journal", node: id })}>Events</a>`;
   return html`
-    ${heading(`Node ${id}`, { state: nodeStateBadge(nodeState(node)), actions })}
+    ${heading(`Node ${id}`, { state: nodeStateBadge(nodeState(node)), actions: nodeActionButton(node) })}
     ${risksOfCard(new Set([`node ${id}`]))} ${card("Summary", html`${summary}${note(explainNodeState(node))}`, events)}
     ${card("Health checks", loaded(query(`/nodes/${id}/health`), checks))}
     ${cluster.primary?.guaranteed ? card("Server log", serverLog(id, cluster.id)) : nothing}
