@@ -3,6 +3,8 @@ package dev.holdfast.gateway.routing.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
+import dev.holdfast.api.feed.RoutingPoll;
 import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
@@ -11,10 +13,14 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,12 +34,7 @@ class RoutingFeedClientTest {
             servers.get(0).address(),
             servers.get(1).address(),
             URI.create("http://localhost:" + servers.get(2).address().getPort()));
-    private final RoutingFeedClient client = new RoutingFeedClient(
-            "gateway 1",
-            new FeedTransport(() -> addresses, Credentials.NONE, true),
-            RoutingState.EMPTY,
-            Thread.ofPlatform().daemon().factory(),
-            System::nanoTime);
+    private final RoutingFeedClient client = newClient(addresses);
     private final List<Long> applied = new CopyOnWriteArrayList<>();
 
     @BeforeEach
@@ -51,6 +52,15 @@ class RoutingFeedClientTest {
     void stop() {
         client.close();
         servers.forEach(RoutingFeedServer::close);
+    }
+
+    private static RoutingFeedClient newClient(List<URI> addresses) {
+        return new RoutingFeedClient(
+                "gateway 1",
+                new FeedTransport(() -> addresses, Credentials.NONE, true),
+                RoutingState.EMPTY,
+                Thread.ofPlatform().daemon().factory(),
+                System::nanoTime);
     }
 
     private void declare(String cluster) {
@@ -88,6 +98,40 @@ class RoutingFeedClientTest {
         servers.forEach(RoutingFeedServer::freeze);
 
         await().until(() -> !client.isConnected());
+    }
+
+    @Test
+    void keepsASourceForTheReplicaThatReportsAStoreOutage() throws IOException {
+        HttpServer hanging = startHangingReplica();
+        String base = "http://127.0.0.1:" + hanging.getAddress().getPort();
+        try (RoutingFeedServer running = new RoutingFeedServer(store);
+                RoutingFeedClient other =
+                        newClient(List.of(running.address(), URI.create(base + "/a"), URI.create(base + "/b")))) {
+            store.startOutage();
+            other.start();
+            await().until(() -> running.requests() > 1);
+            store.endOutage();
+
+            await().until(other::isConnected);
+        } finally {
+            hanging.stop(0);
+        }
+    }
+
+    /** Starts a server that never completes an update, but sends enough to prevent a read timeout. */
+    private static HttpServer startHangingReplica() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(Thread::startVirtualThread);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            while (true) {
+                exchange.getResponseBody().write(' ');
+                exchange.getResponseBody().flush();
+                LockSupport.parkNanos(RoutingPoll.HOLD.toNanos() / 4);
+            }
+        });
+        server.start();
+        return server;
     }
 
     @Test

@@ -68,6 +68,10 @@ public final class RoutingFeedServer implements AutoCloseable {
         return acknowledged;
     }
 
+    public int requests() {
+        return requests.get();
+    }
+
     /** Returns how many more updates have been sent than requests received. */
     public int updatesWithoutRequest() {
         return updates.get() - requests.get();
