@@ -274,6 +274,15 @@ class ManifestTest {
     }
 
     @Test
+    void forcesTheDeletionOfANodeOnly() {
+        cli.on("DELETE /nodes/web-1?force=true&reason=retired", "");
+
+        cli.run("delete node web-1 --force --reason retired").assertExit(ExitCode.OK);
+        cli.run("delete node web-1 --reason retired").assertExit(ExitCode.USAGE);
+        cli.run("delete cluster web --force --reason retired").assertExit(ExitCode.USAGE);
+    }
+
+    @Test
     void deleteNamesWhatItRemoves() {
         cli.on("GET /clusters/db", DATABASE)
                 .on("GET /applications/db", "{'id': 'db'}")

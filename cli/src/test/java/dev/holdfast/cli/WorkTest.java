@@ -38,6 +38,7 @@ class WorkTest {
             drain n --drain-timeout 2m --force         | /nodes/n/drain?force=true     | {'timeout':'2m'}
             enable n                                   | /nodes/n/enable               | {}
             restart web --node a,b --max-unavailable 2 | /clusters/web/rolling-restart | {'maxUnavailable':2,'nodes':['a','b']}
+            restart web --force --reason r             | /clusters/web/rolling-restart?force=true | {'reason':'r'}
             evacuate eu --stages 50,100 --hold 500ms   | /regions/eu/evacuations       | {'plan':{'hold':'500ms','movePrimaries':true,'stages':[50,100]}}
             evacuate eu --keep-primaries               | /regions/eu/evacuations       | {'plan':{'movePrimaries':false}}
             failback eu                                | /evacuations/eu-1/failback    | {}

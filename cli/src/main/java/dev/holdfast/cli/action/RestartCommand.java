@@ -35,6 +35,11 @@ public final class RestartCommand extends StartCommand {
             description = "Restart each PostgreSQL server yourself when the operation asks for it, and then approve.")
     private boolean external;
 
+    @Option(
+            names = "--force",
+            description = "Proceed with too few serving nodes. Requires --reason and the admin scope.")
+    private boolean force;
+
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason, recorded in the journal.")
     private @Nullable String reason;
 
@@ -44,7 +49,7 @@ public final class RestartCommand extends StartCommand {
 
     @Override
     ApiPath path() {
-        return ResourceKind.CLUSTER.path(cluster, "rolling-restart");
+        return ResourceKind.CLUSTER.path(cluster, "rolling-restart").withFlag("force", force);
     }
 
     @Override

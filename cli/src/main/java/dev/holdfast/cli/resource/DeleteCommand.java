@@ -1,5 +1,6 @@
 package dev.holdfast.cli.resource;
 
+import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.session.DryRunOption;
 import dev.holdfast.cli.session.Session;
@@ -34,6 +35,14 @@ public final class DeleteCommand implements Runnable {
             description = "Repeat the ID to confirm the deletion of a DR plan, or of a cluster or application in use.")
     private @Nullable String confirm;
 
+    @Option(
+            names = "--force",
+            description = "Delete even the last serving node. Requires --reason and the admin scope.")
+    private boolean force;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for --force, recorded in the journal.")
+    private @Nullable String reason;
+
     @Mixin
     private DryRunOption dryRun = new DryRunOption();
 
@@ -54,8 +63,13 @@ public final class DeleteCommand implements Runnable {
         if (!kind.isDeletable()) {
             throw CommandException.usage(kind.plural() + " cannot be deleted");
         }
+        if ((force && kind != ResourceKind.NODE) || (reason != null && !force)) {
+            throw CommandException.usage("--force applies only to a node, and --reason only with --force");
+        }
         List<String> removals = findRemovals();
-        session.api().delete(kind.path(id).with("confirm", confirm), dryRun.isEnabled());
+        ApiPath path =
+                kind.path(id).with("confirm", confirm).withFlag("force", force).with("reason", reason);
+        session.api().delete(path, dryRun.isEnabled());
         session.terminal().print(Removals.report(dryRun.label(kind.singular() + "/" + id + " deleted"), removals));
     }
 
