@@ -34,12 +34,13 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.WarmUpTask;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -75,13 +76,24 @@ record FailoverWarmUp(ReconcilerRuntime runtime, FailoverClients clients, Availa
         PrimarySupervisor.BackgroundTasks tasks = PrimarySupervisor.BackgroundTasks.create(
                 id, isolated, clients, new DeferrableWork(), () -> ClusterState.EMPTY, () -> {});
         try (PrimarySupervisor supervisor = new PrimarySupervisor(id, store, driver, tasks, metrics)) {
+            List<RuntimeException> failures = new ArrayList<>();
             Controller<ClusterId> controller =
-                    isolated.newController(new Steps(cluster.cluster(), change, supervisor, json));
-            IntStream.range(0, RECONCILIATIONS).forEach(_ -> controller.runOnce());
+                    isolated.newController(new Steps(cluster.cluster(), change, supervisor, json, failures::add));
+            reconcile(controller, failures);
             driver.losePrimary();
-            IntStream.range(0, RECONCILIATIONS).forEach(_ -> controller.runOnce());
+            reconcile(controller, failures);
         }
         return true;
+    }
+
+    /** The controller would log a failure as an error and continue, although it has ended the transaction. */
+    private static void reconcile(Controller<ClusterId> controller, List<RuntimeException> failures) {
+        for (int i = 0; i < RECONCILIATIONS; i++) {
+            controller.runOnce();
+            if (!failures.isEmpty()) {
+                throw failures.getFirst();
+            }
+        }
     }
 
     private static ClusterSnapshot declareCluster(StateChange change) {
@@ -111,7 +123,12 @@ record FailoverWarmUp(ReconcilerRuntime runtime, FailoverClients clients, Availa
     }
 
     /** Reconciles the cluster once for each call, and encodes its state as for a gateway. */
-    private record Steps(Cluster cluster, StateView view, PrimarySupervisor supervisor, JsonMapper json)
+    private record Steps(
+            Cluster cluster,
+            StateView view,
+            PrimarySupervisor supervisor,
+            JsonMapper json,
+            Consumer<RuntimeException> onFailure)
             implements Reconciler<ClusterId> {
 
         @Override
@@ -131,10 +148,14 @@ record FailoverWarmUp(ReconcilerRuntime runtime, FailoverClients clients, Availa
 
         @Override
         public Duration reconcile(ClusterId id, ReconcileContext context) {
-            ClusterSnapshot snapshot = view.clusterSnapshot(cluster);
-            ClusterState state = new ClusterState(view.revision(), List.of(), Map.of(id, snapshot));
-            json.writeValueAsBytes(RoutingProjection.of(state));
-            supervisor.reconcile(state, snapshot, context);
+            try {
+                ClusterSnapshot snapshot = view.clusterSnapshot(cluster);
+                ClusterState state = new ClusterState(view.revision(), List.of(), Map.of(id, snapshot));
+                json.writeValueAsBytes(RoutingProjection.of(state));
+                supervisor.reconcile(state, snapshot, context);
+            } catch (RuntimeException e) {
+                onFailure.accept(e);
+            }
             return Duration.ZERO;
         }
     }

@@ -1,6 +1,10 @@
 package dev.holdfast.failover.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verifyNoInteractions;
 
@@ -15,9 +19,11 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.AvailabilityHistory;
 import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
@@ -50,6 +56,18 @@ class FailoverWarmUpTest {
         assertThat(record.phase()).isIn(FailoverPhase.RECOVERING, FailoverPhase.STEADY);
         assertThat(meters.getMeters()).isEmpty();
         verifyNoInteractions(leases, agents, executor, history);
+    }
+
+    @Test
+    void endsWhenTheStoreIsLost() {
+        RuntimeException lost = new IllegalStateException("the connection was lost");
+
+        assertThatThrownBy(() -> store.dryRun(change -> {
+                    StateChange failing = mock(StateChange.class, delegatesTo(change));
+                    doAnswer(delegatesTo(change)).doThrow(lost).when(failing).clusterSnapshot(any(Cluster.class));
+                    return warmUp.run(failing);
+                }))
+                .isSameAs(lost);
     }
 
     @Test
