@@ -59,6 +59,9 @@ logging:
     format:
       # One JSON object per line, in the Elastic Common Schema. Empty for plain text.
       console: ecs
+  level:
+    # Advises at every start to turn off the API documents, which are a feature.
+    org.springdoc.core.events.SpringDocAppInitializer: error
 springdoc:
   # Otherwise records with the same simple name silently share one schema.
   use-fqn: true
