@@ -37,7 +37,7 @@ public record UpstreamCheck(LocalServer local) {
      * timeout.
      *
      * @throws PostgresException if this node's server cannot be queried
-     * @throws InterruptedException if interrupted while waiting for the receiver to exit
+     * @throws InterruptedException if interrupted while waiting
      */
     public void run(Endpoint upstream, Duration timeout) throws PostgresException, InterruptedException {
         Optional<String> before = local.queryValue(
@@ -45,9 +45,13 @@ public record UpstreamCheck(LocalServer local) {
                         + " AND sender_port = ?",
                 upstream.host(),
                 upstream.port());
+        long deadline = local.poller().now() + timeout.toNanos();
         if (before.isEmpty() || !isSilent(new InetSocketAddress(upstream.host(), upstream.port()), timeout)) {
             return;
         }
+        // A firewall can reject new connections at once, while the established stream still works.
+        local.poller()
+                .sleep(Duration.ofNanos(Math.max(0, deadline - local.poller().now())));
         String unchanged = "SELECT pid FROM pg_stat_wal_receiver WHERE " + LAST_MESSAGE + " = ?";
         Optional<String> receiver = local.queryValue(unchanged, before.get());
         if (receiver.isPresent()) {
