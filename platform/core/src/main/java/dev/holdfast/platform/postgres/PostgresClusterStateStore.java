@@ -59,16 +59,15 @@ final class PostgresClusterStateStore implements ClusterStateStore {
 
     @Override
     public <T> T change(Function<? super StateChange, ? extends T> work) {
-        return commit(work, false);
+        return finish(transactions.change(() -> apply(work, false), false));
     }
 
     @Override
     public <T> T changeUrgently(Function<? super StateChange, ? extends T> work) {
-        return commit(work, true);
+        return finish(transactions.changeUrgently(() -> apply(work, true)));
     }
 
-    private <T> T commit(Function<? super StateChange, ? extends T> work, boolean urgent) {
-        Applied<T> committed = transactions.change(() -> apply(work, urgent), false);
+    private static <T> T finish(Applied<T> committed) {
         committed.afterCommit().forEach(Runnable::run);
         return committed.result();
     }

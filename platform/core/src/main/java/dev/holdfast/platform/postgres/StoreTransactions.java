@@ -61,6 +61,7 @@ final class StoreTransactions {
     private final Runnable onReadOnlyServer;
     private final Runnable requireUsable;
     private final Semaphore changePermits;
+    private final Semaphore urgentPermits;
 
     /**
      * Creates the transaction runner.
@@ -77,7 +78,8 @@ final class StoreTransactions {
             Runnable requireUsable) {
         this.manager = manager;
         this.jdbc = jdbc;
-        this.changePermits = new Semaphore(Math.max(1, poolSize / 2), true);
+        this.changePermits = new Semaphore(Math.max(1, poolSize * 2 / 5), true);
+        this.urgentPermits = new Semaphore(Math.max(1, poolSize / 5), true);
         this.onReadOnlyServer = onReadOnlyServer;
         this.requireUsable = requireUsable;
     }
@@ -94,17 +96,26 @@ final class StoreTransactions {
 
     /**
      * Runs {@code work}, which takes the revision lock, as {@link #write} does. A transaction holds its connection while
-     * it waits for that lock, so changes may use only half of the pool. The rest remains for reads and lease renewals.
+     * it waits for that lock, so changes may use only a part of the pool. The rest remains for reads and lease renewals.
      *
      * @param rollBack whether to roll back instead of committing
      */
     <T> T change(Supplier<? extends T> work, boolean rollBack) {
+        return change(changePermits, work, rollBack);
+    }
+
+    /** Commits a change with a part of the pool for which ordinary changes do not compete. */
+    <T> T changeUrgently(Supplier<? extends T> work) {
+        return change(urgentPermits, work, false);
+    }
+
+    private <T> T change(Semaphore permits, Supplier<? extends T> work, boolean rollBack) {
         return withRetries(() -> {
-            acquireChangePermit();
+            acquire(permits);
             try {
                 return runOnce(WRITE, READ_COMMITTED, () -> abortIfDisconnected(work), rollBack);
             } finally {
-                changePermits.release();
+                permits.release();
             }
         });
     }
@@ -126,9 +137,9 @@ final class StoreTransactions {
         return withRetries(() -> runOnce(WRITE, timeoutStatements(WARM_UP_IDLE_TIMEOUT), work, true));
     }
 
-    private void acquireChangePermit() {
+    private static void acquire(Semaphore permits) {
         try {
-            if (!changePermits.tryAcquire(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!permits.tryAcquire(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new TransactionAbortedException("earlier changes did not finish in time");
             }
         } catch (InterruptedException e) {

@@ -245,7 +245,8 @@ class PostgresStoreSpecificsIT {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             locker.setAutoCommit(false);
             statement.execute("SELECT FROM revision_counter FOR UPDATE");
-            List<String> arrivals = List.of("first", "second", "third", "urgent");
+            // The ordinary changes use all the connections that they may.
+            List<String> arrivals = List.of("first", "second", "third", "fourth", "urgent");
             for (String name : arrivals) {
                 Function<StateChange, Boolean> work = change -> {
                     change.record(entry(EventType.OBSERVER_LOST));
@@ -268,7 +269,7 @@ class PostgresStoreSpecificsIT {
             await().until(() ->
                     opened.store().<Revision>read(StateView::revision).value() == arrivals.size());
         }
-        assertThat(order).containsExactly("first", "urgent", "second", "third");
+        assertThat(order).containsExactly("first", "urgent", "second", "third", "fourth");
     }
 
     @Test
