@@ -120,7 +120,10 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
         return location;
     }
 
-    /** A controller in the site of its primary would be lost with it. One whose primary has failed is needed at once. */
+    /**
+     * A controller in the site of its primary would be lost with it. One whose primary has failed is needed at once. A
+     * write lease could expire during the move, and the failover of its cluster waits for it anyway.
+     */
     @Override
     public boolean avoidsLocation(ClusterId id) {
         ClusterSnapshot cluster = replica.state().clusters().get(id);
@@ -128,6 +131,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
                 && cluster != null
                 && cluster.primary()
                         .filter(stored -> stored.hooks().runs().isEmpty())
+                        .filter(stored -> stored.record().primaryState().lease().isEmpty())
                         .isPresent()
                 && steadyPrimary(cluster)
                         .filter(node -> (node.region() + "/" + node.zone() + "/").startsWith(location.get() + "/"))

@@ -9,6 +9,8 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,9 +34,13 @@ class StorePlacementDeciderTest {
     @BeforeEach
     void bootstrap() {
         ClusterId db = clusters.declare("db");
+        reconcileUntil(db, () -> clusters.isFullyRecovered(db));
+    }
+
+    private void reconcileUntil(ClusterId cluster, BooleanSupplier condition) {
         try (var _ =
                 ControllerReplica.start(clusters, clusters.agentClients, Runnable::run, new SimpleMeterRegistry())) {
-            clusters.await(db, () -> clusters.isFullyRecovered(db));
+            clusters.await(cluster, condition::getAsBoolean);
         }
     }
 
@@ -49,6 +56,23 @@ class StorePlacementDeciderTest {
         assertThat(decide(SERVICE, Duration.ofMinutes(1), "eu/c", "eu/a", "eu/b"))
                 .isEmpty();
         assertThat(decide(SERVICE, Duration.ofMinutes(1), "eu/a", "eu/a", "witness/b"))
+                .isEmpty();
+    }
+
+    @Test
+    void staysWhileAPrimaryDependsOnAWriteLease() {
+        ClusterId async = clusters.declare("async");
+        clusters.declareAsync(async);
+        reconcileUntil(
+                async,
+                () -> clusters.store
+                        .<Optional<ClusterPrimary>>read(view -> view.primary(async))
+                        .map(ClusterPrimary::record)
+                        .filter(record -> record.phase() == FailoverPhase.STEADY
+                                && record.primaryState().lease().isPresent())
+                        .isPresent());
+
+        assertThat(decide(SERVICE, Duration.ofMinutes(1), "eu/a", "eu/a", "eu/c"))
                 .isEmpty();
     }
 

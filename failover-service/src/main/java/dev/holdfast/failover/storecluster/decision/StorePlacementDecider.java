@@ -52,7 +52,9 @@ public final class StorePlacementDecider {
             if (record.isEmpty()) {
                 continue;
             }
-            if (record.get().phase() != FailoverPhase.BLOCKED && !isSettled(record.get(), now)) {
+            // A write lease is renewed only with the store, so a move that stalls would stop an async primary.
+            if (record.get().primaryState().lease().isPresent()
+                    || (record.get().phase() != FailoverPhase.BLOCKED && !isSettled(record.get(), now))) {
                 return Optional.empty();
             }
             for (Node node : cluster.nodes()) {

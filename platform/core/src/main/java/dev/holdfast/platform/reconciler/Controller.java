@@ -49,6 +49,11 @@ public final class Controller<K> {
     /** A key that has run for this long is stuck, and no longer claims its lease. */
     private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
+    /** After this many errors of a key in a row, the other replicas must not rely on this one for a while. */
+    private static final int UNRELIABLE_AFTER_FAILURES = 3;
+
+    private static final Duration UNRELIABLE_FOR = Duration.ofMinutes(10);
+
     /** How often keys that follow the cluster state are also listed without a change, while there are some or none. */
     private static final Duration RESYNC_INTERVAL = Duration.ofSeconds(1);
 
@@ -72,6 +77,8 @@ public final class Controller<K> {
 
     private volatile Members members = Members.UNKNOWN;
 
+    private volatile long unreliableUntil;
+
     /** Accessed only by the lease task. */
     private long rebalanceAt;
 
@@ -80,6 +87,7 @@ public final class Controller<K> {
         this.options = options;
         this.reconciler = reconciler;
         this.rebalanceAt = nanoTime();
+        this.unreliableUntil = nanoTime();
         this.leases = new HeldLeases(runtime, options);
         this.backoff = IntervalFunction.ofExponentialBackoff(options.retryInterval(), 2, options.maxBackoff());
         Gauge.builder(
@@ -271,7 +279,7 @@ public final class Controller<K> {
                     : slots.size() > 1 && slots.keySet().stream().anyMatch(reconciler::canRebalance);
             boolean renewal = leases.isRenewalDue();
             if (balance) {
-                desired.add(Members.leaseName(options.name(), runtime.holder(), reconciler.location()));
+                desired.add(Members.leaseName(options.name(), runtime.holder(), announcedLocation()));
             }
             Set<String> changed = new HashSet<>();
             try {
@@ -293,6 +301,14 @@ public final class Controller<K> {
             Duration renewal = options.renewalInterval();
             return Optional.of(renewal.compareTo(options.retryInterval()) < 0 ? renewal : options.retryInterval());
         }
+    }
+
+    /** A replica that cannot reconcile one of its keys announces no location, so that no other leaves keys to it. */
+    private Optional<String> announcedLocation() {
+        return reconciler
+                .location()
+                .filter(_ -> nanoTime() - unreliableUntil >= 0
+                        && slots.values().stream().noneMatch(Slot::isStuck));
     }
 
     /** Polls only for leases that are missing. Whatever else changes the desired leases requests the lease task. */
@@ -461,6 +477,9 @@ public final class Controller<K> {
             } catch (RuntimeException | Error e) {
                 outcome = "error";
                 failures++;
+                if (failures >= UNRELIABLE_AFTER_FAILURES) {
+                    unreliableUntil = nanoTime() + UNRELIABLE_FOR.toNanos();
+                }
                 suspend(retryDelay);
                 logFailure("reconcile " + key + " (failure " + failures + "; retrying in " + retryDelay + ")", e);
                 return retryDelay;

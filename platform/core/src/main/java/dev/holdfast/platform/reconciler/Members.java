@@ -3,6 +3,7 @@ package dev.holdfast.platform.reconciler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -23,10 +24,17 @@ record Members(List<String> leases) {
         return prefix(controller) + holder + location.map(name -> "@" + name).orElse("");
     }
 
-    /** Returns whether a key can avoid a location. A replica without one would not take part in that. */
+    /**
+     * Returns whether a key can avoid a location. A replica without one would not take part in that, and replicas in a
+     * region and in one of its zones would both avoid a key in that zone.
+     */
     boolean spanLocations() {
-        Map<String, Long> counts = countByLocation();
-        return counts.size() > 1 && !counts.containsKey("");
+        Set<String> locations = countByLocation().keySet();
+        return locations.size() > 1
+                && !locations.contains("")
+                && locations.stream()
+                        .noneMatch(
+                                zone -> zone.contains("/") && locations.contains(zone.substring(0, zone.indexOf('/'))));
     }
 
     /** Returns how many keys a replica may keep. The others have room for them, whichever location they avoid. */

@@ -242,6 +242,40 @@ class ControllerTest {
     }
 
     @Test
+    void keepsAKeyThatBothARegionAndItsZoneWouldAvoid() {
+        Replica inRegion = locatedReplica("east", true);
+        Replica inZone = locatedReplica("east/a", true);
+
+        step(50, inRegion, inZone);
+
+        assertThat(List.of(inRegion, inZone)).anyMatch(replica -> replica.controller.owns("a"));
+    }
+
+    @Test
+    void takesAnAvoidedKeyOnWhichTheOnlyReplicaElsewhereFails() {
+        Replica near = locatedReplica("east", true);
+        Replica broken = locatedReplica("west", false);
+        step(50, near, broken);
+        assertThat(broken.controller.owns("a")).isTrue();
+
+        broken.action = (_, _) -> {
+            throw new IllegalStateException("broken");
+        };
+        step(100, near, broken);
+        near.calls.clear();
+        step(100, near, broken);
+
+        assertThat(near.calls).hasSize(100);
+    }
+
+    private Replica locatedReplica(String location, boolean avoids) {
+        Replica replica = new Replica(UUID.randomUUID().toString(), "a");
+        replica.location = Optional.of(location);
+        replica.avoids = avoids;
+        return replica;
+    }
+
+    @Test
     void avoidsNoLocationWhileAReplicaHasNone() {
         Replica located = new Replica("one", "a", "b");
         Replica older = new Replica("two", "a", "b");
