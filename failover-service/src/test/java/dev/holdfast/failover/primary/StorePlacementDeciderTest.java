@@ -40,7 +40,7 @@ class StorePlacementDeciderTest {
     private void reconcileUntil(ClusterId cluster, BooleanSupplier condition) {
         try (var _ =
                 ControllerReplica.start(clusters, clusters.agentClients, Runnable::run, new SimpleMeterRegistry())) {
-            clusters.await(cluster, condition::getAsBoolean);
+            clusters.await(cluster, condition);
         }
     }
 

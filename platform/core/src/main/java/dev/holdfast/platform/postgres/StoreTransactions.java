@@ -78,7 +78,7 @@ final class StoreTransactions {
             Runnable requireUsable) {
         this.manager = manager;
         this.jdbc = jdbc;
-        this.changePermits = new Semaphore(Math.max(1, poolSize * 2 / 5), true);
+        this.changePermits = new Semaphore(Math.max(1, poolSize / 2), true);
         this.urgentPermits = new Semaphore(Math.max(1, poolSize / 5), true);
         this.onReadOnlyServer = onReadOnlyServer;
         this.requireUsable = requireUsable;
@@ -96,7 +96,7 @@ final class StoreTransactions {
 
     /**
      * Runs {@code work}, which takes the revision lock, as {@link #write} does. A transaction holds its connection while
-     * it waits for that lock, so changes may use only a part of the pool. The rest remains for reads and lease renewals.
+     * it waits for that lock, so changes may use only half of the pool. The rest remains for reads and lease renewals.
      *
      * @param rollBack whether to roll back instead of committing
      */
@@ -104,7 +104,7 @@ final class StoreTransactions {
         return change(changePermits, work, rollBack);
     }
 
-    /** Commits a change with a part of the pool for which ordinary changes do not compete. */
+    /** Commits a change with a further fifth of the pool, for which ordinary changes do not compete. */
     <T> T changeUrgently(Supplier<? extends T> work) {
         return change(urgentPermits, work, false);
     }

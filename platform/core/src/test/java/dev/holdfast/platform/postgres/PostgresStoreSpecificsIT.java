@@ -246,7 +246,7 @@ class PostgresStoreSpecificsIT {
             locker.setAutoCommit(false);
             statement.execute("SELECT FROM revision_counter FOR UPDATE");
             // The ordinary changes use all the connections that they may.
-            List<String> arrivals = List.of("first", "second", "third", "fourth", "urgent");
+            List<String> arrivals = List.of("first", "second", "third", "fourth", "fifth", "urgent");
             for (String name : arrivals) {
                 Function<StateChange, Boolean> work = change -> {
                     change.record(entry(EventType.OBSERVER_LOST));
@@ -269,7 +269,7 @@ class PostgresStoreSpecificsIT {
             await().until(() ->
                     opened.store().<Revision>read(StateView::revision).value() == arrivals.size());
         }
-        assertThat(order).containsExactly("first", "urgent", "second", "third", "fourth");
+        assertThat(order).containsExactly("first", "urgent", "second", "third", "fourth", "fifth");
     }
 
     @Test
