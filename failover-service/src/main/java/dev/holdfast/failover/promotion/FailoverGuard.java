@@ -13,7 +13,7 @@ enum FailoverGuard {
             "an agent has accepted a fencing token that is newer than the stored record",
             conditions -> conditions.rejections().staleRecordRejection().isPresent()),
     SWITCHOVER_REQUESTED(
-            "an operator requested a switchover, and its preconditions are met",
+            "a switchover was requested, and its preconditions are met",
             conditions -> acceptedRequest(conditions) instanceof OperatorRequest.Switchover),
     FAILOVER_REQUESTED(
             "an operator requested a failover, and its preconditions are met",
