@@ -293,9 +293,14 @@ class PrimaryReconcilerTest {
     /** The lease of the lost controller outlasts the test, although it has missed its renewal. */
     @Test
     void takesOverAClusterWhosePrimaryIsLostWithItsController() {
-        ControllerReplica lost = startReplica();
-        awaitSteady();
-        lost.close();
+        // The first quorum shrinks until the standbys follow, so it is final only if it outlasts the controller.
+        await(() -> {
+            try (var _ = ControllerReplica.start(fakes, fakes.agentClients, executor, registry)) {
+                await(() -> agent(B).isFollowing(agent(A)) && agent(C).isFollowing(agent(A)));
+                awaitSteady();
+            }
+            return fakes.isFullyRecovered(DB);
+        });
         assertThat(store.acquire("primary-db", "lost", Duration.ofSeconds(34))).isPresent();
         PrimaryTimings slow = new PrimaryTimings(Duration.ofMillis(20), Duration.ofMinutes(1), Duration.ofMillis(20));
         ControllerReplica other = ControllerReplica.start(fakes, fakes.agentClients, executor, registry, slow);
