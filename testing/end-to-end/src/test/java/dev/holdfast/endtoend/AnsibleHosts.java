@@ -110,6 +110,20 @@ final class AnsibleHosts {
         return result;
     }
 
+    /** Returns a directory with the same release as packages of another version. */
+    Path repackage(String version) throws Exception {
+        Path release = Files.createDirectory(directory.resolve(version));
+        shell.run("""
+                cp "$HOLDFAST_TEST_PACKAGES"/holdfast-cli-*.tar.gz %1$s
+                for file in "$HOLDFAST_TEST_PACKAGES"/*.deb; do
+                  dpkg-deb --raw-extract "$file" %1$s/contents
+                  sed -i "s/$(dpkg-deb --field "$file" Version)/%2$s/g" %1$s/contents/DEBIAN/control
+                  dpkg-deb -Znone --build %1$s/contents %1$s
+                  rm -r %1$s/contents
+                done""".formatted(release, version));
+        return release;
+    }
+
     Path secret(String file) {
         return directory.resolve("holdfast-secrets").resolve(file);
     }

@@ -201,14 +201,28 @@ class AnsibleIT {
     /** The playbook reinstalls a development version, so every process restarts. */
     @Test
     @Order(9)
-    void upgradesWithoutAFailedRequest() throws Throwable {
+    void upgradesAndRollsBackWithoutAFailedRequest() throws Throwable {
+        String current = packageVersion();
+        String next = current.replaceFirst("^(\\d+\\.\\d+).*", "$1.99");
+
+        changeVersion("upgrade -e holdfast_packages=" + hosts.repackage(next), next);
+        changeVersion("upgrade", current);
+    }
+
+    private void changeVersion(String playbook, String version) throws Throwable {
         String pids = "pgrep java";
         List<String> before = hosts.on("host-1", pids).lines().toList();
 
-        assertThat(underLoad("upgrade", () -> hosts.play("upgrade")).errors()).isEmpty();
+        assertThat(underLoad("change to " + version, () -> hosts.play(playbook)).errors())
+                .isEmpty();
 
+        assertThat(packageVersion()).isEqualTo(version);
         assertThat(hosts.on("host-1", pids).lines()).hasSameSizeAs(before).doesNotContainAnyElementsOf(before);
         assertNoRisk();
+    }
+
+    private String packageVersion() throws Exception {
+        return hosts.on("host-3", "dpkg-query --show --showformat '${Version}' holdfast-agent");
     }
 
     @Test
