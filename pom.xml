@@ -11,7 +11,7 @@
 
   <groupId>dev.holdfast</groupId>
   <artifactId>holdfast</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Holdfast</name>
   <description>A high-availability control plane for services and PostgreSQL databases</description>

@@ -1,6 +1,6 @@
 namespace: holdfast
 name: hosts
-version: 0.2.0-SNAPSHOT
+version: 0.2.0
 description: Installs and maintains a redundant Holdfast with PostgreSQL on Debian hosts
 readme: README.md
 authors: [Holdfast maintainers]
