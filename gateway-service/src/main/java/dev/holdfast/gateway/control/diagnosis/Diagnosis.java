@@ -31,6 +31,9 @@ record Diagnosis(List<Finding> items) {
     /** Readiness conditions that the agents' findings or the cluster's warnings already state. */
     private static final Set<String> STATED_ELSEWHERE = Set.of("PRIMARY_UNAVAILABLE", "PAUSED");
 
+    /** The states of an endpoint provider that need no action. */
+    private static final Set<String> PUBLISHED = Set.of("IN_EFFECT", "RETAINED");
+
     /** How many unhealthy nodes a finding names. It counts the rest. */
     private static final int NODES_NAMED = 10;
 
@@ -52,6 +55,7 @@ record Diagnosis(List<Finding> items) {
                     .filter(finding -> !diagnosed.contains(finding.subject()))
                     .filter(finding -> findings.stream().noneMatch(known -> states(known, finding, cluster)))
                     .forEach(findings::add);
+            findings.addAll(ofPublication(cluster, reports));
         }
         findings.addAll(SinglePoints.allOf(reports));
         if (status.storeReachable()) {
@@ -223,6 +227,23 @@ record Diagnosis(List<Finding> items) {
                         condition.hasNonNull("node") ? "node " + text(condition, "node") : "cluster " + cluster.id(),
                         text(condition, "reason"),
                         text(condition, "remedy")));
+    }
+
+    private static List<Finding> ofPublication(ClusterStatus cluster, Reports reports) {
+        return reports.get(Reports.publication(cluster.id()))
+                .path("providers")
+                .valueStream()
+                .filter(provider -> !PUBLISHED.contains(text(provider, "state")))
+                .map(provider -> new Finding(
+                        WARNING,
+                        "cluster " + cluster.id(),
+                        provider.hasNonNull("error")
+                                ? "Cannot publish its endpoints to " + text(provider, "name") + ": "
+                                        + text(provider, "error")
+                                : "Its endpoints in " + text(provider, "name") + " are out of date.",
+                        "Until that is repaired, connect through a gateway.",
+                        Optional.of("/runbooks/publication-behind.md")))
+                .toList();
     }
 
     /** Omits the warnings that one of the cluster's risks already states. */

@@ -27,11 +27,15 @@ record Reports(Map<String, JsonNode> documents, List<Failure> failures) {
 
     /** Returns the paths that a diagnosis of this status reads, the most important first. */
     static List<String> pathsFor(StatusView status, boolean withInstallation) {
-        return Stream.concat(
+        return Stream.of(
                         withInstallation ? Stream.of(RISKS, PROCESSES, STORE) : Stream.of(RISKS),
                         status.clusters().stream()
                                 .filter(Reports::isPostgres)
-                                .flatMap(cluster -> Stream.of(replication(cluster.id()), readiness(cluster.id()))))
+                                .flatMap(cluster -> Stream.of(replication(cluster.id()), readiness(cluster.id()))),
+                        status.clusters().stream()
+                                .filter(cluster -> cluster.primary().isPresent())
+                                .map(cluster -> publication(cluster.id())))
+                .flatMap(paths -> paths)
                 .toList();
     }
 
@@ -45,6 +49,10 @@ record Reports(Map<String, JsonNode> documents, List<Failure> failures) {
 
     static String readiness(ClusterId cluster) {
         return "clusters/" + cluster + "/readiness";
+    }
+
+    static String publication(ClusterId cluster) {
+        return "clusters/" + cluster + "/publication";
     }
 
     /** Returns a missing node if the resource was not read. */

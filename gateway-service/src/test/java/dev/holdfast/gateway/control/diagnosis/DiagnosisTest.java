@@ -62,6 +62,18 @@ class DiagnosisTest {
     }
 
     @Test
+    void reportsEndpointsThatAreNotPublished() {
+        report("clusters/db/publication", """
+                {'providers': [{'name': 'a', 'state': 'IN_EFFECT'}, {'name': 'b', 'state': 'RETAINED'},
+                 {'name': 'c', 'state': 'BEHIND'}, {'name': 'd', 'state': 'UNREACHABLE', 'error': 'refused'}]}""");
+
+        assertThat(diagnose(true, cluster("db", "")))
+                .containsExactly(
+                        "WARNING cluster db: Its endpoints in c are out of date.",
+                        "WARNING cluster db: Cannot publish its endpoints to d: refused");
+    }
+
+    @Test
     void reportsWhatCouldNotBeCheckedOnceForEachCause() {
         failures.add(new Reports.Failure(UpstreamService.FAILOVER, "store", "No replica responds."));
         failures.add(new Reports.Failure(UpstreamService.FAILOVER, "clusters/db/readiness", "No replica responds."));

@@ -60,7 +60,7 @@ class DiagnosisApiTest {
                         "failover is blocked",
                         "UNKNOWN",
                         "Cannot check processes: No replica of region-service is",
-                        "Cannot check store and 2 more",
+                        "Cannot check store and 3 more",
                         "Run `holdfast get drills`.",
                         "drill-objective-missed.md")
                 .contains("was paused by ann: new switch");
