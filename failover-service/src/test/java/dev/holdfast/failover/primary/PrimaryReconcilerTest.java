@@ -25,6 +25,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.StateChange;
@@ -271,6 +272,21 @@ class PrimaryReconcilerTest {
         ControllerReplica apart = startReplicaIn("eu/ab");
 
         await(() -> apart.owns(DB) && !beside.owns(DB));
+    }
+
+    @Test
+    void staysBesideAPrimaryThatDependsOnAWriteLease() {
+        fakes.declareAsync(DB);
+        ControllerReplica beside = startReplicaIn("eu/a");
+
+        await(() -> Optional.ofNullable(beside.cache().state().clusters().get(DB))
+                .flatMap(ClusterSnapshot::primary)
+                .map(ClusterPrimary::record)
+                .filter(record -> record.phase() == FailoverPhase.STEADY
+                        && record.primaryState().lease().isPresent())
+                .isPresent());
+
+        assertThat(beside.reconciler().avoidsLocation(DB)).isFalse();
     }
 
     private ControllerReplica startReplicaIn(String location) {
