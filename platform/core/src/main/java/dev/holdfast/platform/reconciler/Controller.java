@@ -278,8 +278,8 @@ public final class Controller<K> {
                     ? !slots.isEmpty()
                     : slots.size() > 1 && slots.keySet().stream().anyMatch(reconciler::canRebalance);
             boolean renewal = leases.isRenewalDue();
-            if (balance) {
-                desired.add(Members.leaseName(options.name(), runtime.holder(), announcedLocation()));
+            if (balance && isReliable()) {
+                desired.add(Members.leaseName(options.name(), runtime.holder(), reconciler.location()));
             }
             Set<String> changed = new HashSet<>();
             try {
@@ -303,12 +303,9 @@ public final class Controller<K> {
         }
     }
 
-    /** A replica that cannot reconcile one of its keys announces no location, so that no other leaves keys to it. */
-    private Optional<String> announcedLocation() {
-        return reconciler
-                .location()
-                .filter(_ -> nanoTime() - unreliableUntil >= 0
-                        && slots.values().stream().noneMatch(Slot::isStuck));
+    /** A replica that cannot reconcile one of its keys is no member, so that no other leaves keys to it. */
+    private boolean isReliable() {
+        return nanoTime() - unreliableUntil >= 0 && slots.values().stream().noneMatch(Slot::isStuck);
     }
 
     /** Polls only for leases that are missing. Whatever else changes the desired leases requests the lease task. */

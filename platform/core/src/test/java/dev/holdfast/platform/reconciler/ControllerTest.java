@@ -268,6 +268,23 @@ class ControllerTest {
         assertThat(near.calls).hasSize(100);
     }
 
+    @Test
+    void leavesNoShareOfTheKeysToAReplicaThatFails() {
+        Replica working = new Replica("working", "a", "b");
+        Replica broken = new Replica("broken", "a", "b");
+        working.rebalance = true;
+        broken.rebalance = true;
+        broken.action = (_, _) -> {
+            throw new IllegalStateException("broken");
+        };
+        step(300, working, broken);
+
+        working.calls.clear();
+        step(100, working, broken);
+
+        assertThat(working.calls).hasSize(200);
+    }
+
     private Replica locatedReplica(String location, boolean avoids) {
         Replica replica = new Replica(UUID.randomUUID().toString(), "a");
         replica.location = Optional.of(location);
