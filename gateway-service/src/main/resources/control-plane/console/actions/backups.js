@@ -76,9 +76,9 @@ function restore({ cluster, backups, windows }) {
     subject: cluster,
     path: "/restores",
     destructive: true,
-    description: `This discards every change after the target, in all databases of ${cluster}. The cluster keeps
-      serving until a copy has been recovered. All servers are then stopped, the copy becomes the primary, and the
-      other nodes are cloned from it.`,
+    description: `Holdfast first recovers a copy, while ${cluster} keeps serving. Replacing the data then discards every
+      change after the target, in all databases: all servers are stopped, the copy becomes the primary, and the other
+      nodes are cloned from it.`,
     fields: [
       { name: "point", label: "Restore to", options: points, affectsDryRun: true },
       {
@@ -98,7 +98,7 @@ function restore({ cluster, backups, windows }) {
           ["now", "As soon as the copy is recovered"],
           ["pause", "After I have inspected and approved the copy"],
         ],
-        help: "Until you approve or discard it, the copy is served read-only and the cluster is not changed.",
+        help: "To restore only one table, choose to inspect the copy. You can then dump the table and discard the copy.",
         affectsDryRun: true,
       },
       { ...confirmation(cluster), when: ({ cutover }) => cutover !== "pause" },

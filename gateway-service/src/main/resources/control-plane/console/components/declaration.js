@@ -65,7 +65,7 @@ export function connectCard({ id, members }) {
             that name. The read-only port leads to the standbys.`
           : "The cluster declares no read-write listener, so clients connect to the nodes.",
       )}
-      ${note("Log in with the password that you declared for the role. The console does not show it.")}
+      ${note("Log in with the role's password, which the console does not show. The quickstart prints its own.")}
       ${publish.dns?.primary ? note(`The primary is also published in DNS as ${publish.dns.primary}`) : nothing}
       ${publish.kubernetes?.primary ? note(`The primary is also the Service ${publish.kubernetes.primary}.`) : nothing}
     `;

@@ -31,5 +31,9 @@ function connection({ preview, approvalDeadline }) {
     })}
     <p class="mt-2 mb-1">The copy is read-only. Connect with a role and password that it had at the recovery target:</p>
     <code class="text-break">psql ${preview.uri} -U ROLE</code>
+    <p class="mt-2 mb-0">
+      The cluster has not been changed. To restore one table, run <code>pg_dump --table TABLE</code> on this URI with the
+      name of your database, load the dump into the cluster, and choose Discard.
+    </p>
   `;
 }

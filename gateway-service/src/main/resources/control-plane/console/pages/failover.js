@@ -10,9 +10,9 @@ const PHASES = {
   detect: "confirm that the primary has failed",
   fence: "stop the old primary from acknowledging writes",
   promote: "promote the best standby",
-  route: "point standbys and gateways to the new primary",
+  route: "point standbys and gateways to the new primary, at which point writes resume",
   verify: "commit a test write",
-  recover: "bring the standbys back, while writes are accepted",
+  recover: "bring the remaining standbys back",
 };
 
 export function failoverPage({ id }) {

@@ -184,12 +184,14 @@ class ConsoleActionsIT {
         control.accept("/operations/op-1/cancel", "{}");
         tab.open("backups");
         tab.button("Restore, orders").click();
+        assertThat(tab.dialog()).not().containsText("the cluster is not changed");
         page.getByLabel("Restore to").selectOption("end");
         page.getByLabel("Replace the data").selectOption("pause");
         assertThat(page.getByLabel("Type orders to confirm")).isHidden();
         tab.button("Restore").click();
 
         assertThat(tab.card("Restore awaiting approval")).containsText("postgresql://h2:5433/postgres");
+        assertThat(tab.card("Restore awaiting approval")).containsText("pg_dump --table");
         assertThat(tab.button("Confirm, await-approval")).isHidden();
         tab.perform("Approve", "restore of orders", Map.of("Type orders to confirm", "orders"));
         control.respond("/restores", 200, "{\"items\": [" + waiting + "]}");

@@ -43,6 +43,7 @@ class ConsolePagesIT {
             Map.entry("drills/drill-1", "Objectives"),
             Map.entry("activity?kind=operations", "No request is in flight."),
             Map.entry("operations/op-1", "pg-2: replaying WAL, 40%"),
+            Map.entry("store", "The store is not redundant: store-3 does not stream."),
             Map.entry("versions", "Mixed versions are running: 0.1.0, 0.2.0."),
             Map.entry("tokens", "team=shop"),
             Map.entry("activity?kind=journal", "Declared <b>eu</b>"),
