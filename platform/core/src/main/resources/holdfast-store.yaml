@@ -8,7 +8,7 @@ spring:
     password: ${HOLDFAST_STORE_PASSWORD:}
     hikari:
       pool-name: store
-      # Per process. The change feed uses one more connection.
+      # Per process, and at least 3. The change feed uses one more connection.
       maximum-pool-size: 10
       minimum-idle: 1
       # Lets a service start while the store is down: the pool connects on first use, and migrations are deferred
