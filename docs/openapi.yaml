@@ -14362,7 +14362,7 @@ components:
         failedRequests:
           type: "integer"
           format: "int64"
-          description: "Number of bad requests. 0 for PostgreSQL."
+          description: "Number of requests that failed. 0 for PostgreSQL."
         failovers:
           type: "array"
           items:

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param preparation time from the request for a switchover or manual failover until writes stopped. Absent otherwise.
  * @param cause the component at fault, and what was seen of it
  * @param impact human-readable effect on clients
- * @param failedRequests number of bad requests. 0 for PostgreSQL.
+ * @param failedRequests number of requests that failed. 0 for PostgreSQL.
  * @param failovers IDs of the failovers and switchovers during the outage
  * @param actions what Holdfast and operators did and saw around the outage, oldest first, as far as the journal still has
  *     it. At most 200 events. Empty in lists.
