@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiagnosisIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration CONSOLE_DELAY = Duration.ofSeconds(30);
 
     @AutoClose
     private RunningQuickstart quickstart;
@@ -249,9 +250,11 @@ class DiagnosisIT {
                 .pollInterval(Duration.ofSeconds(3))
                 .until(() -> doctor(""), text -> Stream.of(expected).allMatch(text::contains));
         System.out.println("=== holdfast doctor\n" + output + "=== end");
-        for (String text : expected) {
-            assertThat(tab.card("Risks")).containsText(text);
-        }
+        await().atMost(CONSOLE_DELAY)
+                .pollInSameThread()
+                .untilAsserted(
+                        () -> assertThat(tab.card("Risks").allTextContents().toString())
+                                .contains(expected));
         return output;
     }
 
