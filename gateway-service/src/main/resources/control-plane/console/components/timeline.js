@@ -62,7 +62,9 @@ export const KINDS = {
 const FIRING_ALERTS = { path: "/alerts", view: alertEntry };
 
 function load({ path, filter = ({ cluster }) => ({ cluster }) }, parameters, limit) {
-  return query(`${path}${queryString({ ...filter(parameters), limit, after: parameters.after })}`, POLLING);
+  const result = query(`${path}${queryString({ ...filter(parameters), limit, after: parameters.after })}`, POLLING);
+  // A cluster without an application has no deployments.
+  return result.error?.code === "application-not-found" ? { data: { items: [] } } : result;
 }
 
 const timeOf = (item) => Date.parse(item.startedAt ?? item.at);
