@@ -6,9 +6,11 @@ const TIMEOUT_MS = 30000;
 /** An error response. Any other error from `request` means that no response arrived. */
 export class Problem extends Error {
   constructor(status, body) {
-    const fields = (body?.errors ?? []).map((error) => `${error.field} ${error.message}`).join("; ");
     const message = body?.detail ?? body?.title ?? `Rejected with status ${status}.`;
-    super(message.includes(fields) ? message : `${message} ${fields}`);
+    const fields = (body?.errors ?? [])
+      .filter((error) => !message.includes(error.message))
+      .map((error) => `${error.field} ${error.message}`);
+    super(`${message} ${fields.join("; ")}`.trim());
     this.status = status;
     this.code = body?.code;
   }

@@ -1,3 +1,4 @@
+import { RECENT_TARGETS } from "../components/recovery-window.js";
 import { formatBytes, formatTime, fromLocalInput, toLocalInput } from "../format.js";
 import { href } from "../router.js";
 import { STARTS_OPERATION } from "./operations.js";
@@ -60,7 +61,7 @@ export function deleteBackup({ cluster, repository, backups }, { label }) {
     path: `/clusters/${cluster}/backups/${label}?repository=${repository}&cascade=${hasDependents}`,
     destructive: true,
     description: `The backup is deleted from the repository${hasDependents ? ", with all that depend on it" : ""}.
-      This cannot be undone, and can shorten the recoverable window.`,
+      This cannot be undone, and can shorten the recovery window.`,
     preview: ({ parameters }) => `This would delete ${parameters.labels.join(", ")}.`,
   };
 }
@@ -70,12 +71,13 @@ function restore({ cluster, backups, windows }) {
     .filter((backup) => backup.snapshot)
     .map(({ snapshot }) => [`snapshot/${snapshot}`, `Snapshot ${snapshot}`]);
   const points = [["time", "A point in time"], ["end", "The end of the archive"], ...snapshots];
+  const replacesAtOnce = ({ cutover }) => cutover === "now";
   const last = windows.toSorted((a, b) => Date.parse(a.until) - Date.parse(b.until)).at(-1);
   return {
     label: "Restore",
     subject: cluster,
     path: "/restores",
-    destructive: true,
+    destructive: replacesAtOnce,
     description: `Holdfast first recovers a copy, while ${cluster} keeps serving. Replacing the data then discards every
       change after the target, in all databases: all servers are stopped, the copy becomes the primary, and the other
       nodes are cloned from it.`,
@@ -86,7 +88,7 @@ function restore({ cluster, backups, windows }) {
         label: `Time (${Intl.DateTimeFormat().resolvedOptions().timeZone})`,
         type: "datetime-local",
         value: last ? toLocalInput(last.until) : "",
-        help: last && `The latest window is from ${formatTime(last.from)} to ${formatTime(last.until)}.`,
+        help: last && `The archive covers ${formatTime(last.from)} to ${formatTime(last.until)}. ${RECENT_TARGETS}`,
         required: true,
         affectsDryRun: true,
         when: ({ point }) => point === "time",
@@ -95,13 +97,13 @@ function restore({ cluster, backups, windows }) {
         name: "cutover",
         label: "Replace the data",
         options: [
+          ["pause", "Only after I have inspected and approved the copy"],
           ["now", "As soon as the copy is recovered"],
-          ["pause", "After I have inspected and approved the copy"],
         ],
-        help: "To restore only one table, choose to inspect the copy. You can then dump the table and discard the copy.",
+        help: "To restore only one table, dump it from the copy while you inspect it, and then discard the copy.",
         affectsDryRun: true,
       },
-      { ...confirmation(cluster), when: ({ cutover }) => cutover !== "pause" },
+      { ...confirmation(cluster), when: replacesAtOnce },
     ],
     body: ({ point, time, confirm, cutover }) => ({
       cluster,
@@ -146,10 +148,10 @@ function confirmation(cluster) {
   };
 }
 
-function describePlan({ plan: { repository, backup, walBytes, timeline } }, { target }) {
-  const until = target?.time ? `, until ${formatTime(target.time)}` : "";
-  return `Recovery would start from the backup ${backup.label} (${formatBytes(backup.databaseBytes)}), and replay up to
-    ${formatBytes(walBytes)} of WAL on timeline ${timeline}${until}. It would read from ${repository}.`;
+function describePlan({ plan: { repository, backup, walBytes } }, { target }) {
+  const until = target?.time ? ` until ${formatTime(target.time)}` : "";
+  return `Recovery would start from the backup ${backup.label} (${formatBytes(backup.databaseBytes)}), and replay the
+    WAL${until}. So far, ${formatBytes(walBytes)} of WAL are archived after that backup in ${repository}.`;
 }
 
 function recoveryTarget(point, time) {

@@ -12,7 +12,7 @@
 //   next(result)     the route that shows the progress
 //   outcome(result)  what the dialog shows instead of closing
 //   failure(result)  the error that a successful response reports, if any
-//   destructive      whether data can be lost
+//   destructive      whether data can be lost; a boolean, or a function of the values
 
 import { Problem, request } from "../api.js";
 import { hasScope, hasScopeFor } from "../caller.js";
@@ -182,6 +182,7 @@ function form(state) {
     }
   };
   const error = state.error || dryRun.error;
+  const isDestructive = typeof action.destructive === "function" ? action.destructive(values) : action.destructive;
   return html`
     <form class="card-body" autocomplete="off" @submit=${onSubmit}>
       <h2 id="action-title" class="fs-5">${action.label}${action.subject ? `: ${action.subject}` : ""}</h2>
@@ -204,7 +205,7 @@ function form(state) {
               `
             : nothing
         }
-        <button class="btn ${action.destructive ? "btn-danger" : "btn-primary"}" ?disabled=${!dryRun.passed}>
+        <button class="btn ${isDestructive ? "btn-danger" : "btn-primary"}" ?disabled=${!dryRun.passed}>
           ${action.label}
         </button>
       </div>

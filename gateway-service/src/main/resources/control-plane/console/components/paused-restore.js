@@ -3,7 +3,7 @@ import { actionButtons } from "../actions/dialog.js";
 import { formatTime } from "../format.js";
 import { html, nothing } from "../libraries.js";
 import { query } from "../queries.js";
-import { card, facts, loaded, notice } from "./widgets.js";
+import { card, facts, link, loaded, note, notice } from "./widgets.js";
 
 export function isPausedRestore({ type, state }) {
   return type === "RESTORE" && state === "WAITING_FOR_OPERATOR";
@@ -15,10 +15,11 @@ export function pausedRestore(operation) {
     return nothing;
   }
   const restore = query(`/restores/${operation.id}`, { intervalMs: 2000 });
-  return card("Restore awaiting approval", loaded(restore, connection), actionButtons(pausedRestoreActions(operation)));
+  const body = loaded(restore, (data) => connection(data, operation.cluster));
+  return card("Restore awaiting approval", body, actionButtons(pausedRestoreActions(operation)));
 }
 
-function connection({ preview, approvalDeadline }) {
+function connection({ preview, approvalDeadline }, cluster) {
   if (!preview) {
     return notice("warning", "The read-only server is restarting, or its agent is unreachable.");
   }
@@ -31,9 +32,16 @@ function connection({ preview, approvalDeadline }) {
     })}
     <p class="mt-2 mb-1">The copy is read-only. Connect with a role and password that it had at the recovery target:</p>
     <code class="text-break">psql ${preview.uri} -U ROLE</code>
-    <p class="mt-2 mb-0">
-      The cluster has not been changed. To restore one table, run <code>pg_dump --table TABLE</code> on this URI with the
-      name of your database, load the dump into the cluster, and choose Discard.
+    <p class="mt-2 mb-1">
+      The cluster has not been changed. Approve replaces all of its data with the copy. To restore only one table, run
+      this command, and then choose Discard:
     </p>
+    <code class="text-break">
+      pg_dump --table TABLE ${preview.uri.replace(/\/postgres$/, "/DATABASE")} -U ROLE | psql READ_WRITE_URI
+    </code>
+    ${note(html`
+      The page of ${link("clusters", cluster)} has the read-write URI. The major version of pg_dump must be at least
+      that of the server.
+    `)}
   `;
 }

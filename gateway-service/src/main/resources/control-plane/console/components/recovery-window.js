@@ -2,10 +2,13 @@ import { formatSeconds, formatTime, secondsBetween } from "../format.js";
 import { html } from "../libraries.js";
 import { empty, note, table } from "./widgets.js";
 
-/** Draws the recoverable periods and the backups on a time axis that ends now, and lists the periods. */
+export const RECENT_TARGETS =
+  "While the primary archives WAL, you can also restore to a later time, because a restore first archives the rest.";
+
+/** Draws the recovery windows and the backups on a time axis that ends now, and lists the windows. */
 export function recoveryWindows({ windows, backups }) {
   if (windows.length === 0) {
-    return empty("Nothing can be restored yet. A window begins when a backup and its WAL are in the repository.");
+    return empty("Nothing can be restored. A window begins when a backup and its WAL are in the repository.");
   }
   const start = Math.min(...windows.map((window) => Date.parse(window.from)));
   const position = (time) => Math.min(100, Math.max(0, (100 * (Date.parse(time) - start)) / (Date.now() - start)));
@@ -38,6 +41,7 @@ export function recoveryWindows({ windows, backups }) {
         <span>Now</span>
       </div>
     </div>
-    ${table("Recoverable windows", windows, columns, { key: (window) => `${window.timeline} ${window.fromLsn}` })}
+    ${table("Recovery windows", windows, columns, { key: (window) => `${window.timeline} ${window.fromLsn}` })}
+    ${note(RECENT_TARGETS)}
   `;
 }

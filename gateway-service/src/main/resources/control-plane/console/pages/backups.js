@@ -94,7 +94,7 @@ function details(status, parameters) {
       )
     }
     ${clockSkewNotice(status)}
-    ${card("Recoverable window", ifListed(status, recoveryWindows))}
+    ${card("Recovery window", ifListed(status, recoveryWindows))}
     ${card("Repository", repository(status))}
     ${card("Backups", ifListed(status, firstBackups))}
     ${second && secondRepository(cluster, second)}
@@ -110,7 +110,7 @@ function secondRepository(cluster, status) {
   const secondBackups = ({ backups }) => backupTable(backups.toReversed(), { cluster, repository: "SECOND", backups });
   return html`
     ${card("Second repository", repository(status))}
-    ${card("Recoverable window of the second repository", ifListed(status, recoveryWindows))}
+    ${card("Recovery window of the second repository", ifListed(status, recoveryWindows))}
     ${card("Backups in the second repository", ifListed(status, secondBackups))}
   `;
 }

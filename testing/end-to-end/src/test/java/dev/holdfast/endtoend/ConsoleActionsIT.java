@@ -150,7 +150,10 @@ class ConsoleActionsIT {
                  "backup": {"label": "20260101-080000F", "completedAt": "2026-01-01T08:00:00Z", "databaseBytes": 1024}}}""");
         tab.open("backups");
         tab.button("Restore, orders").click();
-        assertThat(tab.dialog()).containsText("replay up to 32 MiB of WAL");
+        assertThat(tab.dialog()).containsText("32 MiB of WAL are archived");
+        assertThat(tab.dialog()).containsText("you can also restore to a later time");
+        page.getByLabel("Replace the data").selectOption("now");
+        assertThat(tab.button("Restore")).containsClass("btn-danger");
         page.getByLabel("Time (").fill("");
         assertThat(tab.dialog()).containsText("enter the time to restore to");
 
@@ -163,6 +166,17 @@ class ConsoleActionsIT {
         assertThat(tab.card("Progress")).containsText("pg-2: replaying WAL, 40%");
         assertThat(writes("/restores")).extracting(RecordedRequest::body).containsExactly("""
                 {"cluster":"orders","confirm":"orders","target":{"time":"2026-01-01T09:30:15.000Z"}}""");
+    }
+
+    @Test
+    @Tag("system")
+    void showsTheErrorOfAFieldOnce() {
+        control.respond("/restores", 422, """
+                {"detail": "target: is too early", "errors": [{"field": "target", "message": "is too early"}]}""");
+        tab.open("backups");
+        tab.button("Restore, orders").click();
+
+        assertThat(tab.dialog().getByRole(AriaRole.ALERT)).hasText("target: is too early");
     }
 
     @Test
@@ -186,12 +200,12 @@ class ConsoleActionsIT {
         tab.button("Restore, orders").click();
         assertThat(tab.dialog()).not().containsText("the cluster is not changed");
         page.getByLabel("Restore to").selectOption("end");
-        page.getByLabel("Replace the data").selectOption("pause");
+        assertThat(tab.button("Restore")).not().containsClass("btn-danger");
         assertThat(page.getByLabel("Type orders to confirm")).isHidden();
         tab.button("Restore").click();
 
         assertThat(tab.card("Restore awaiting approval")).containsText("postgresql://h2:5433/postgres");
-        assertThat(tab.card("Restore awaiting approval")).containsText("pg_dump --table");
+        assertThat(tab.card("Restore awaiting approval")).containsText("pg_dump --table TABLE postgresql://h2:5433/DATABASE");
         assertThat(tab.button("Confirm, await-approval")).isHidden();
         tab.perform("Approve", "restore of orders", Map.of("Type orders to confirm", "orders"));
         control.respond("/restores", 200, "{\"items\": [" + waiting + "]}");

@@ -239,9 +239,10 @@ class QuickstartConsoleIT {
         tab.button("Restore, db").click();
         page.getByLabel("Time (")
                 .fill(LocalDateTime.ofInstant(target, Chromium.TIME_ZONE).toString());
-        page.getByLabel("Type db to confirm").fill("db");
         assertThat(tab.dialog()).containsText("Recovery would start from the backup");
         tab.illustrate("restore");
+        page.getByLabel("Replace the data").selectOption("now");
+        page.getByLabel("Type db to confirm").fill("db");
         tab.button("Restore").click();
 
         assertThat(tab.named(AriaRole.PROGRESSBAR, "Steps completed")).isVisible();

@@ -314,7 +314,7 @@ final class BackupTasks implements JobRunner {
             recovery.restoreAutoConfiguration();
             new PreparedTransactionLimit(local, binaries).require(server, request.parameters());
             staged.markStaged(id);
-            return "Restored backup %s to %s: %s. The data continues on timeline %d%s.%s"
+            return "Restored backup %s to %s: %s. The copy continues on the unused timeline %d%s.%s"
                     .formatted(
                             plan.backup().label(),
                             request.target().describe(),
