@@ -47,7 +47,7 @@ export function plural(count, noun) {
 /** Formats an enum constant: ROLLING_BACK becomes "Rolling back". */
 export function label(constant) {
   const words = constant.charAt(0).toUpperCase() + constant.slice(1).toLowerCase().replaceAll("_", " ");
-  return words.replace(/^Dr /, "DR ");
+  return words.replace(/^Dr /, "DR ").replace(/^Cancell/, "Cancel");
 }
 
 /** Converts a time to the value of a datetime-local input. */

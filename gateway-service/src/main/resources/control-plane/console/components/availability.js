@@ -103,7 +103,7 @@ export function historyCharts(id) {
         ${chart(isHttp ? "Failed requests" : "Time without writes", "bad", (percent) => `${formatNumber(percent)}%`)}
       </div>
       <div class="mb-3">
-        ${note(`The last six hours by the minute${isHttp ? ", on all gateways" : ""}. Gaps were not observed.`)}
+        ${note(`The last six hours by the minute${isHttp ? ", on all gateways" : ""}. A gap has no measurement.`)}
       </div>
     `;
   });

@@ -8,7 +8,21 @@ const PAGE_SIZE = 50;
 
 /** The tones of the API's state constants. Other states are neutral. */
 const TONES = {
-  success: ["STEADY", "READY", "COMPLETED", "SUCCEEDED", "DONE", "MET", "VERIFIED", "SAME", "RESOLVED", "PASSED"],
+  success: [
+    "STEADY",
+    "READY",
+    "COMPLETED",
+    "SUCCEEDED",
+    "DONE",
+    "MET",
+    "VERIFIED",
+    "SAME",
+    "RESOLVED",
+    "PASSED",
+    "CONTINUE",
+    "RESUME",
+    "AVAILABLE",
+  ],
   info: [
     "RUNNING",
     "DEPLOYING",

@@ -9,7 +9,7 @@ import { primaryNotices, spareNotices } from "../components/notices.js";
 import { risksOfCard } from "../components/risks.js";
 import { routesCard } from "../components/routes.js";
 import { mergedTimeline } from "../components/timeline.js";
-import { badge, card, heading, note, notice, spinner, stateBadge, table } from "../components/widgets.js";
+import { badge, card, heading, link, note, notice, spinner, stateBadge, table } from "../components/widgets.js";
 import { formatBytes, formatNumber, formatSeconds, plural } from "../format.js";
 import { recordSample, SAMPLE_INTERVAL_MS, samples } from "../history.js";
 import { html, nothing } from "../libraries.js";
@@ -96,12 +96,20 @@ function failureDomains({ id, primary }) {
   const columns = {
     "Loss of": name,
     Writes: (loss) => stateBadge(loss.writes),
-    "Data loss": (loss) => stateBadge(loss.dataLoss),
+    "Data loss": ({ dataLoss }) => (dataLoss === "NONE" ? badge("None", "success") : stateBadge(dataLoss)),
     Observers: (loss) => stateBadge(loss.observers),
     Store: (loss) => stateBadge(loss.store),
     Outcome: (loss) => loss.summary,
   };
-  return card("If a zone or region is lost", table("Failure domains", data.failureDomains, columns, { key: name }));
+  const body = html`
+    ${table("Failure domains", data.failureDomains, columns, { key: name })}
+    ${note(html`
+      A failover needs a majority of the observers, which check the nodes, and the store, which has Holdfast's own state.
+      Their state is unknown if an observer has no zone, or the store is external or a single server. See
+      ${link("guides", "failure-domains", "zone and region loss")}.
+    `)}
+  `;
+  return card("If a zone or region is lost", body);
 }
 
 function replication({ id, primary }) {

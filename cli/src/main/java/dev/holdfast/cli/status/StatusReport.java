@@ -79,7 +79,7 @@ final class StatusReport {
 
     private static String alerts(JsonNode page) {
         if (page.path("items").isEmpty()) {
-            return "No alerts are firing.";
+            return "No alerts are firing. `holdfast doctor` also lists the risks that have not raised one yet.";
         }
         return Table.of(Column.parse("ALERT=id severity rule startedAt summary"), page.path("items"))
                 + (page.hasNonNull("next") ? "\nMore alerts are firing; see `holdfast get alerts`." : "");

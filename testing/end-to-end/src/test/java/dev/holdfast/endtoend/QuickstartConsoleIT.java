@@ -272,7 +272,7 @@ class QuickstartConsoleIT {
         assertThat(tab.button("Confirm, approve")).isVisible();
         tab.button("Cancel operation…").click();
         tab.button("Cancel operation").click();
-        awaitText(page.locator("h1 + .badge"), "Cancelled");
+        awaitText(page.locator("h1 + .badge"), "Canceled");
     }
 
     private void signIn(String route) {
