@@ -22,7 +22,7 @@ export function overviewPage({ status }) {
     <section class="card card-body mb-3 summary" aria-label="Summary">${summary(status)}</section>
     <div class="row gx-3">
       <div class="col-lg-8">
-        ${card("Topology", status.regions.length > 0 ? topologyDiagram(status) : undeclared)}
+        ${card("Topology", status.regions.length > 0 ? topology(status) : undeclared)}
         ${availabilityCard()}
         ${card("Regions", regionTable(status.regions))}
         ${status.regions.length > 1 && hasScope("READ") ? regionMatrixCard(status.regions) : nothing}
@@ -32,6 +32,13 @@ export function overviewPage({ status }) {
         ${card("Recent activity", mergedTimeline(undefined, ENTRIES_SHOWN), link("activity", "", "All activity"))}
       </div>
     </div>
+  `;
+}
+
+function topology(status) {
+  const hasDatabase = status.clusters.some(({ primary }) => primary?.guaranteed);
+  return html`
+    ${topologyDiagram(status)}${note(hasDatabase && "Open a database to see what would happen if a zone were lost.")}
   `;
 }
 

@@ -171,7 +171,7 @@ class ConsoleActionsIT {
     @Test
     @Tag("system")
     void showsTheErrorOfAFieldOnce() {
-        control.respond("/restores", 422, """
+        control.respondToWrite("/restores?dryRun=true", 422, """
                 {"detail": "target: is too early", "errors": [{"field": "target", "message": "is too early"}]}""");
         tab.open("backups");
         tab.button("Restore, orders").click();
