@@ -149,9 +149,13 @@ function confirmation(cluster) {
 }
 
 function describePlan({ plan: { repository, backup, walBytes } }, { target }) {
+  const start = `the backup ${backup.label} (${formatBytes(backup.databaseBytes)})`;
+  if (target?.snapshot) {
+    return `Recovery would read ${start} from ${repository}.`;
+  }
   const until = target?.time ? ` until ${formatTime(target.time)}` : "";
-  return `Recovery would start from the backup ${backup.label} (${formatBytes(backup.databaseBytes)}), and replay the
-    WAL${until}. So far, ${formatBytes(walBytes)} of WAL are archived after that backup in ${repository}.`;
+  return `Recovery would start from ${start}, and replay the WAL${until}. So far, ${formatBytes(walBytes)} of WAL are
+    archived after that backup in ${repository}.`;
 }
 
 function recoveryTarget(point, time) {

@@ -27,12 +27,17 @@ const DRY_RUN_DELAY_MS = 300;
 /** The state of the open dialog, or null. */
 let current = null;
 
+/** Follows RequiredScope, which the API applies. */
+function requiredScope({ method, path }) {
+  const deletesData = method === "DELETE" && !path.startsWith("/silences/");
+  return deletesData || /^\/(restores|clusters\/[^/]+\/upgrades)/.test(path) ? "ADMIN" : "OPERATE";
+}
+
 export function actionButton(action) {
   if (action.path.startsWith("/tokens") && !hasScope("ADMIN")) {
     return nothing;
   }
-  const scope = /^\/(restores|clusters\/[^/]+\/upgrades)/.test(action.path) ? "ADMIN" : "OPERATE";
-  if (!hasScopeFor(scope, /^\/clusters\/([^/]+)/.exec(action.path)?.[1])) {
+  if (!hasScopeFor(requiredScope(action), /^\/clusters\/([^/]+)/.exec(action.path)?.[1])) {
     return nothing;
   }
   return html`

@@ -7,6 +7,10 @@ import { card, loaded, note, table } from "./widgets.js";
 /** The response also lists every node, and a change of the state reloads it in any case. */
 export const declaration = (id) => query(`/clusters/${id}`, { intervalMs: 60000 });
 
+/** The status tells the type of a cluster only once it has a primary. */
+export const isDatabase = ({ id, primary }) =>
+  primary ? Boolean(primary.guaranteed) : declaration(id).data?.spec.type === "POSTGRESQL";
+
 export function declarationCard(id) {
   const body = loaded(
     declaration(id),

@@ -2,8 +2,9 @@
 
 import { actionButton } from "../actions/dialog.js";
 import { resumeAllFailovers } from "../actions/failovers.js";
+import { hasScope } from "../caller.js";
 import { formatTime, plural } from "../format.js";
-import { html } from "../libraries.js";
+import { html, nothing } from "../libraries.js";
 import { stream } from "../status.js";
 import { firingAlerts } from "./alerts.js";
 import { link, notice } from "./widgets.js";
@@ -40,7 +41,7 @@ export function systemNotices() {
         "warning",
         html`
           Automatic failover is paused for all clusters ${describePause(status.globalPause)}
-          ${actionButton(resumeAllFailovers())}
+          ${hasScope("OPERATE") ? actionButton(resumeAllFailovers()) : nothing}
         `,
       ),
     ...status.clusters.flatMap(outageNotices),

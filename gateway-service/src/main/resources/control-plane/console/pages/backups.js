@@ -27,7 +27,7 @@ export function backupsPage({ id, status, parameters }) {
   const databases = status.clusters.filter(({ primary }) => primary?.guaranteed).map((cluster) => cluster.id);
   const cluster = id ?? databases[0];
   if (!cluster) {
-    return html`${heading("Backups")}${card("Backups", empty("There is no PostgreSQL cluster."))}`;
+    return html`${heading("Backups")}${card("Backups", empty("There is no PostgreSQL cluster with a primary."))}`;
   }
   const result = query(`/clusters/${cluster}/backups`, { intervalMs: 10000 });
   const unconfigured = result.error?.code === "backups-not-configured";

@@ -3,7 +3,7 @@ import { primaryActions } from "../actions/failovers.js";
 import { startUpgrade } from "../actions/upgrades.js";
 import { clusterAvailabilityCard, historyCharts } from "../components/availability.js";
 import { lineChart } from "../components/chart.js";
-import { connectCard, declarationCard } from "../components/declaration.js";
+import { connectCard, declarationCard, isDatabase } from "../components/declaration.js";
 import { nodesCard } from "../components/node-table.js";
 import { primaryNotices, spareNotices } from "../components/notices.js";
 import { risksOfCard } from "../components/risks.js";
@@ -28,8 +28,8 @@ export function clusterPage({ id, status, parameters }) {
     return html`${heading(`Cluster ${id}`)}${notice("warning", "This gateway knows no such cluster.")}`;
   }
   const { primary, spares } = cluster;
-  const isPostgres = Boolean(primary?.guaranteed);
-  const upgrade = isPostgres && startUpgrade(cluster, status.clusters);
+  const isPostgres = isDatabase(cluster);
+  const upgrade = isPostgres && primary && startUpgrade(cluster, status.clusters);
   const counts = `${formatNumber(cluster.takingTraffic)} of ${plural(cluster.nodes, "node")}
     receiving traffic, ${formatNumber(cluster.healthy)} healthy`;
   const labels = Object.entries(cluster.labels ?? {}).map((pair) => badge(pair.join("=")));
@@ -38,10 +38,11 @@ export function clusterPage({ id, status, parameters }) {
     ${heading(`Cluster ${id}`, { state: note(counts), actions: labels })}
     ${risksOfCard(new Set([`cluster ${id}`, ...cluster.members.map((node) => `node ${node.id}`)]))}
     ${spares && spareNotices(spares)}
+    ${isPostgres && !primary ? notice("warning", "The cluster has no primary yet.") : nothing}
     ${primary && card("Primary", primarySummary(cluster), actionButtons([...primaryActions(cluster), upgrade]))}
     ${isPostgres ? connectCard(cluster) : nothing}
     ${nodesCard(cluster, parameters, isPostgres ? replication(cluster) : undefined)}
-    ${isPostgres && primary.phase === "STEADY" ? failureDomains(cluster) : nothing}
+    ${isPostgres && primary?.phase === "STEADY" ? failureDomains(cluster) : nothing}
     ${isPostgres ? backupsCard(id) : routesCard(id)}
     ${card("Traffic", html`${historyCharts(id)}${isPostgres ? databaseCharts(cluster) : trafficCharts(id)}`)}
     ${clusterAvailabilityCard(id)} ${card("Recent activity", mergedTimeline(id, ENTRIES_SHOWN), allActivity)}
@@ -117,7 +118,7 @@ function replication({ id, primary }) {
     recordSample(`lag/${id}`, Object.fromEntries(view.standbys.map(({ node, lagBytes }) => [node, lagBytes])));
   const { data, error } = query(`/clusters/${id}/replication`, {
     intervalMs: SAMPLE_INTERVAL_MS,
-    version: primary.epoch,
+    version: primary?.epoch,
     onData,
   });
   return error || !data ? { standbys: [], agents: [] } : data;

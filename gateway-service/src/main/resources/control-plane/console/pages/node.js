@@ -1,4 +1,5 @@
 import { hasScopeFor } from "../caller.js";
+import { isDatabase } from "../components/declaration.js";
 import { explainNodeState, nodeState } from "../components/node-state.js";
 import { nodeActionButton, nodeStateBadge } from "../components/node-table.js";
 import { risksOfCard } from "../components/risks.js";
@@ -28,7 +29,7 @@ export function nodePage({ id, status }) {
     ${heading(`Node ${id}`, { state: nodeStateBadge(nodeState(node)), actions: nodeActionButton(node) })}
     ${risksOfCard(new Set([`node ${id}`]))} ${card("Summary", html`${summary}${note(explainNodeState(node))}`, events)}
     ${card("Health checks", loaded(query(`/nodes/${id}/health`), checks))}
-    ${cluster.primary?.guaranteed ? card("Server log", serverLog(id, cluster.id)) : nothing}
+    ${isDatabase(cluster) ? card("Server log", serverLog(id, cluster.id)) : nothing}
   `;
 }
 

@@ -9,13 +9,13 @@ export function storePage() {
   const result = query("/store", { intervalMs: 2000 });
   const store = result.data;
   const header = store?.primary && { state: stateBadge(store.phase), actions: actionButtons([storeSwitchover(store)]) };
-  return html`${heading("Store", header)} ${loaded(result, () => (store.managed ? cluster(store) : unmanaged()))}`;
+  return html`${heading("Store", header)} ${loaded(result, () => (store.managed ? cluster(store) : unmanaged(store)))}`;
 }
 
-function unmanaged() {
+function unmanaged({ problems }) {
   const text = `The store is external or a single server, so Holdfast does not fail it over. While it is down, traffic
     continues, but no primary is replaced.`;
-  return card("Summary", empty(text));
+  return html`${problems.map((problem) => notice("danger", problem))}${card("Summary", empty(text))}`;
 }
 
 function cluster({ primary, epoch, recordLocation, blocked, problems, nodes, events }) {

@@ -205,7 +205,8 @@ class ConsoleActionsIT {
         tab.button("Restore").click();
 
         assertThat(tab.card("Restore awaiting approval")).containsText("postgresql://h2:5433/postgres");
-        assertThat(tab.card("Restore awaiting approval")).containsText("pg_dump --table TABLE postgresql://h2:5433/DATABASE");
+        assertThat(tab.card("Restore awaiting approval"))
+                .containsText("pg_dump --table TABLE postgresql://h2:5433/DATABASE");
         assertThat(tab.button("Confirm, await-approval")).isHidden();
         tab.perform("Approve", "restore of orders", Map.of("Type orders to confirm", "orders"));
         control.respond("/restores", 200, "{\"items\": [" + waiting + "]}");

@@ -235,6 +235,37 @@ class ConsolePagesIT {
 
     @Test
     @Tag("system")
+    void offersATeamOnlyTheActionsOfItsScope() throws IOException {
+        control.publishStatus(FakeStatus.of(
+                "\"globalPause\": {\"by\": \"eve\", \"reason\": \"storm\", \"since\": \"2026-01-01T10:00:00Z\"},",
+                FakeStatus.orders(FakeStatus.STEADY)));
+        tab.open("backups");
+        Locator delete = tab.card("Backups").getByText("Delete…");
+        assertThat(delete.first()).isVisible();
+        assertThat(tab.button("Resume globally…")).isVisible();
+
+        control.respond("/caller", 200, """
+                {"name": "bob", "scopes": ["READ"], "grants": [{"scope": "OPERATE", "clusterLabels": {"team": "shop"}}]}""");
+        page.reload();
+
+        assertThat(page.getByText("bob (read; operate for team=shop)")).isVisible();
+        assertThat(tab.button("Back up, orders")).isVisible();
+        assertThat(delete).hasCount(0);
+        assertThat(tab.button("Resume globally…")).isHidden();
+    }
+
+    @Test
+    @Tag("system")
+    void showsTheProblemOfASingleStore() {
+        control.respond("/store", 200, """
+                {"managed": false, "problems": ["The store has accepted no write."], "nodes": [], "events": []}""");
+        tab.open("store");
+
+        assertThat(tab.main()).containsText("The store has accepted no write.");
+    }
+
+    @Test
+    @Tag("system")
     void showsSparesPanicAndLostDependency() throws IOException {
         control.respond("/failovers", 200, """
                 {"items": [{"id": "web-1", "cluster": "web", "state": "COMPLETED", "kind": "SPARE_ACTIVATION", "revisions": [],

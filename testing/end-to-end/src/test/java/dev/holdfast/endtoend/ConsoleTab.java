@@ -155,7 +155,8 @@ final class ConsoleTab {
     void assertPageShows(String text) throws IOException {
         assertThat(main()).containsText(text);
         assertThat(main()).not().containsText("Loading…");
-        assertThat(main().innerText()).doesNotContain("Could not", "is incomplete", "undefined", "NaN", "[object", "false");
+        assertThat(main().innerText())
+                .doesNotContain("Could not", "is incomplete", "undefined", "NaN", "[object", "false");
         assertAccessible();
     }
 

@@ -159,6 +159,26 @@ class QuickstartConsoleIT {
     }
 
     @Test
+    void showsADatabaseThatHasNeverStarted() throws Exception {
+        quickstart.control().put("/api/v1/clusters/new", """
+                {"type": "POSTGRESQL", "failover": {"onStandbyLoss": "DEGRADE"},
+                 "nodes": [{"id": "new-1", "region": "local", "zone": "a", "address": "127.0.0.1:1",
+                            "agent": "127.0.0.1:2"}]}""");
+        try {
+            signIn("clusters/new");
+            assertThat(tab.main()).containsText("The cluster has no primary yet.");
+            assertThat(tab.card("Connect")).containsText("127.0.0.1:1");
+            assertThat(tab.card("Risks")).containsText("new-1");
+            tab.screenshot("new-database");
+
+            tab.open("nodes/new-1");
+            assertThat(tab.card("Server log")).isVisible();
+        } finally {
+            quickstart.control().deleteConfirmed("/api/v1/clusters/new");
+        }
+    }
+
+    @Test
     void chartsRequests() throws Exception {
         signIn("clusters/sample");
         try (OpenLoopLoad _ = OpenLoopLoad.start(quickstart)) {
