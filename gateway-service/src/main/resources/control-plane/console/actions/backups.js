@@ -1,4 +1,4 @@
-import { RECENT_TARGETS } from "../components/recovery-window.js";
+import { laterTargets, latestWindow } from "../components/recovery-window.js";
 import { formatBytes, formatTime, fromLocalInput, toLocalInput } from "../format.js";
 import { href } from "../router.js";
 import { STARTS_OPERATION } from "./operations.js";
@@ -72,7 +72,7 @@ function restore({ cluster, backups, windows }) {
     .map(({ snapshot }) => [`snapshot/${snapshot}`, `Snapshot ${snapshot}`]);
   const points = [["time", "A point in time"], ["end", "The end of the archive"], ...snapshots];
   const replacesAtOnce = ({ cutover }) => cutover === "now";
-  const last = windows.toSorted((a, b) => Date.parse(a.until) - Date.parse(b.until)).at(-1);
+  const last = latestWindow(windows);
   return {
     label: "Restore",
     subject: cluster,
@@ -88,7 +88,7 @@ function restore({ cluster, backups, windows }) {
         label: `Time (${Intl.DateTimeFormat().resolvedOptions().timeZone})`,
         type: "datetime-local",
         value: last ? toLocalInput(last.until) : "",
-        help: last && `The archive covers ${formatTime(last.from)} to ${formatTime(last.until)}. ${RECENT_TARGETS}`,
+        help: last && `The archive covers ${formatTime(last.from)} to ${formatTime(last.until)}. ${laterTargets(last)}`,
         required: true,
         affectsDryRun: true,
         when: ({ point }) => point === "time",

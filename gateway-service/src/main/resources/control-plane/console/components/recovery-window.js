@@ -2,8 +2,13 @@ import { formatSeconds, formatTime, secondsBetween } from "../format.js";
 import { html } from "../libraries.js";
 import { empty, note, table } from "./widgets.js";
 
-export const RECENT_TARGETS =
-  "While the primary archives WAL, you can also restore to a later time, because a restore first archives the rest.";
+export const latestWindow = (windows) => windows.toSorted((a, b) => Date.parse(a.until) - Date.parse(b.until)).at(-1);
+
+/** Says that a window can be extended, unless it ends at a gap in the WAL. */
+export const laterTargets = ({ missingSegment }) =>
+  missingSegment
+    ? ""
+    : "While the primary archives WAL, you can also restore to a later time, because a restore first archives the rest.";
 
 /** Draws the recovery windows and the backups on a time axis that ends now, and lists the windows. */
 export function recoveryWindows({ windows, backups }) {
@@ -42,6 +47,6 @@ export function recoveryWindows({ windows, backups }) {
       </div>
     </div>
     ${table("Recovery windows", windows, columns, { key: (window) => `${window.timeline} ${window.fromLsn}` })}
-    ${note(RECENT_TARGETS)}
+    ${note(laterTargets(latestWindow(windows)))}
   `;
 }

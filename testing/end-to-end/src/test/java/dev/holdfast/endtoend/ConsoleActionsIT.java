@@ -151,7 +151,7 @@ class ConsoleActionsIT {
         tab.open("backups");
         tab.button("Restore, orders").click();
         assertThat(tab.dialog()).containsText("32 MiB of WAL are archived");
-        assertThat(tab.dialog()).containsText("you can also restore to a later time");
+        assertThat(tab.dialog()).not().containsText("a later time"); // The window ends at a missing segment.
         page.getByLabel("Replace the data").selectOption("now");
         assertThat(tab.button("Restore")).containsClass("btn-danger");
         page.getByLabel("Time (").fill("");

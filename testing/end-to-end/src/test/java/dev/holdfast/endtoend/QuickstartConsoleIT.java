@@ -260,6 +260,7 @@ class QuickstartConsoleIT {
         page.getByLabel("Time (")
                 .fill(LocalDateTime.ofInstant(target, Chromium.TIME_ZONE).toString());
         assertThat(tab.dialog()).containsText("Recovery would start from the backup");
+        assertThat(tab.dialog()).containsText("you can also restore to a later time");
         tab.illustrate("restore");
         page.getByLabel("Replace the data").selectOption("now");
         page.getByLabel("Type db to confirm").fill("db");
