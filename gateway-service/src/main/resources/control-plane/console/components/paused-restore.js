@@ -33,15 +33,16 @@ function connection({ preview, approvalDeadline }, cluster) {
     <p class="mt-2 mb-1">The copy is read-only. Connect with a role and password that it had at the recovery target:</p>
     <code class="text-break">psql ${preview.uri} -U ROLE</code>
     <p class="mt-2 mb-1">
-      The cluster has not been changed. Approve replaces all of its data with the copy. To restore only one table, run
-      this command, and then choose Discard:
+      The cluster has not been changed. Approve replaces all of its data with the copy. To restore only a dropped
+      table, run this command, and then choose Discard:
     </p>
     <code class="text-break">
-      pg_dump --table TABLE ${preview.uri.replace(/\/postgres$/, "/DATABASE")} -U ROLE | psql READ_WRITE_URI
+      pg_dump --table TABLE ${preview.uri.replace(/\/postgres$/, "/DATABASE")} -U ROLE |
+      psql --single-transaction --set ON_ERROR_STOP=1 READ_WRITE_URI
     </code>
     ${note(html`
-      The page of ${link("clusters", cluster)} has the read-write URI. The major version of pg_dump must be at least
-      that of the server.
+      The page of ${link("clusters", cluster)} has the read-write URI. Use the pg_dump of the server's major version. If
+      the table still exists, the command fails and changes nothing.
     `)}
   `;
 }

@@ -207,6 +207,8 @@ class ConsoleActionsIT {
         assertThat(tab.card("Restore awaiting approval")).containsText("postgresql://h2:5433/postgres");
         assertThat(tab.card("Restore awaiting approval"))
                 .containsText("pg_dump --table TABLE postgresql://h2:5433/DATABASE");
+        // By default, psql continues after CREATE TABLE fails, and adds the rows to the existing table.
+        assertThat(tab.card("Restore awaiting approval")).containsText("--single-transaction --set ON_ERROR_STOP=1");
         assertThat(tab.button("Confirm, await-approval")).isHidden();
         tab.perform("Approve", "restore of orders", Map.of("Type orders to confirm", "orders"));
         control.respond("/restores", 200, "{\"items\": [" + waiting + "]}");
