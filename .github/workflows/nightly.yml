@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - id: list
-        run: echo "shards=$(.ci/system-tests --list | jq -Rnc '[inputs] - ["installation"]')" >>"$GITHUB_OUTPUT"
+        run: echo "shards=$(.ci/system-tests --list | jq -Rnc '[inputs] - ["installation", "playbooks"]')" >>"$GITHUB_OUTPUT"
   shard:
     needs: list
     runs-on: ubuntu-24.04
@@ -31,14 +31,18 @@ jobs:
         with:
           arguments: ${{ matrix.shard }}
   # Needs a runner that works as root, on Debian 12 with cgroup v1. The repository variable has its label.
-  installation:
+  sandbox:
     if: vars.INSTALLATION_RUNNER != ''
     runs-on: ${{ vars.INSTALLATION_RUNNER }}
-    timeout-minutes: 180
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [installation, playbooks]
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false, fetch-depth: 0}
-      - run: .ci/run installation
+      - run: .ci/run ${{ matrix.shard }}
   packaging:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
