@@ -145,48 +145,9 @@ class AnsibleIT {
                 .assertWorks(hosts.shell(), directory);
     }
 
+    /** Precedes the reboot, after which twelve JVMs compile on this machine's cores and delay requests for minutes. */
     @Test
     @Order(5)
-    void resumesAfterEachHostIsCutOff() throws Throwable {
-        for (String host : hosts.names()) {
-            String other = host.equals("host-1") ? "host-2" : "host-1";
-            if (!new DatabaseControl(control).primaryNode().equals("db-" + host)) {
-                hosts.on(other, "holdfast switchover db --to db-" + host + " --wait");
-            }
-            underLoad("cut off " + host, () -> {
-                hosts.cut(host);
-                try {
-                    eventually().untilAsserted(() -> {
-                        assertThat(new DatabaseControl(control).primaryNode()).isNotEqualTo("db-" + host);
-                        assertServing();
-                    });
-                } finally {
-                    hosts.mend(host);
-                }
-            });
-        }
-    }
-
-    @Test
-    @Order(6)
-    void replacesALostHost() throws Throwable {
-        underLoad("replace host-2", () -> {
-            hosts.start("host-2", "10.77.0.22");
-            assertThat(hosts.attempt("install").output()).contains("holdfast_replace=host-2");
-            hosts.play("replace_host -e holdfast_replace=host-2");
-        });
-        assertNoRisk();
-    }
-
-    @Test
-    @Order(7)
-    void recoversFromTheRebootOfAllHosts() throws Throwable {
-        underLoad("reboot", hosts::reboot);
-        assertNoRisk();
-    }
-
-    @Test
-    @Order(8)
     void rotatesTheCertificatesWithoutAFailedRequest() throws Throwable {
         List<String> before = servedCertificates();
 
@@ -198,9 +159,8 @@ class AnsibleIT {
         assertThat(requests.errors()).isEmpty();
     }
 
-    /** The playbook reinstalls a development version, so every process restarts. */
     @Test
-    @Order(9)
+    @Order(6)
     void upgradesAndRollsBackWithoutAFailedRequest() throws Throwable {
         String current = packageVersion();
         String next = current.replaceFirst("^(\\d+\\.\\d+).*", "$1.99");
@@ -223,6 +183,46 @@ class AnsibleIT {
 
     private String packageVersion() throws Exception {
         return hosts.on("host-3", "dpkg-query --show --showformat '${Version}' holdfast-agent");
+    }
+
+    @Test
+    @Order(7)
+    void resumesAfterEachHostIsCutOff() throws Throwable {
+        for (String host : hosts.names()) {
+            String other = host.equals("host-1") ? "host-2" : "host-1";
+            if (!new DatabaseControl(control).primaryNode().equals("db-" + host)) {
+                hosts.on(other, "holdfast switchover db --to db-" + host + " --wait");
+            }
+            underLoad("cut off " + host, () -> {
+                hosts.cut(host);
+                try {
+                    eventually().untilAsserted(() -> {
+                        assertThat(new DatabaseControl(control).primaryNode()).isNotEqualTo("db-" + host);
+                        assertServing();
+                    });
+                } finally {
+                    hosts.mend(host);
+                }
+            });
+        }
+    }
+
+    @Test
+    @Order(8)
+    void replacesALostHost() throws Throwable {
+        underLoad("replace host-2", () -> {
+            hosts.start("host-2", "10.77.0.22");
+            assertThat(hosts.attempt("install").output()).contains("holdfast_replace=host-2");
+            hosts.play("replace_host -e holdfast_replace=host-2");
+        });
+        assertNoRisk();
+    }
+
+    @Test
+    @Order(9)
+    void recoversFromTheRebootOfAllHosts() throws Throwable {
+        underLoad("reboot", hosts::reboot);
+        assertNoRisk();
     }
 
     @Test
