@@ -16,7 +16,8 @@ record AcknowledgedWrites(List<Row> rows) {
     /**
      * An acknowledged row.
      *
-     * @param server the server that acknowledged it
+     * @param server the address and timeline of the server that acknowledged it, so that a server that is promoted again
+     *     counts as a new one
      * @param throughGateway false if it was written over a direct connection to the server
      */
     record Row(String name, String server, boolean throughGateway, long sentAt, long acknowledgedAt) {}

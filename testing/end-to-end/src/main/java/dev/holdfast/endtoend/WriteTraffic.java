@@ -1,5 +1,7 @@
 package dev.holdfast.endtoend;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
@@ -133,9 +135,10 @@ public final class WriteTraffic implements AutoCloseable {
         }
     }
 
-    /** Returns the number of rows acknowledged so far. */
-    int acknowledgedRows() {
-        return acknowledged.size();
+    /** Waits until this number of further rows has been acknowledged. */
+    void awaitRows(int count, Duration timeout) {
+        int expected = acknowledged.size() + count;
+        await("writes are acknowledged").atMost(timeout).until(() -> acknowledged.size() >= expected);
     }
 
     /** Returns the longest time without an acknowledgment through the gateway since a reading of {@link System#nanoTime}. */
@@ -238,8 +241,10 @@ public final class WriteTraffic implements AutoCloseable {
     }
 
     private static PreparedStatement insert(Connection connection) throws SQLException {
-        return connection.prepareStatement(
-                "INSERT INTO public.traffic (row) VALUES (?) RETURNING inet_server_addr() || ':' || inet_server_port()");
+        return connection.prepareStatement("""
+                INSERT INTO public.traffic (row) VALUES (?)
+                RETURNING format('%s:%s on timeline %s', host(inet_server_addr()), inet_server_port(),
+                    left(pg_walfile_name(pg_current_wal_insert_lsn()), 8))""");
     }
 
     private void write(PreparedStatement insert, String name, boolean throughGateway) throws SQLException {

@@ -202,8 +202,7 @@ class AvailabilityIT {
             start = Instant.now().minusMillis(500);
             fault.execute();
             database.awaitHealthy(TIMEOUT);
-            int rows = traffic.acknowledgedRows();
-            await().atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() > rows + 50);
+            traffic.awaitRows(50, TIMEOUT);
             result = traffic.finish();
         }
         await().atMost(TIMEOUT).until(() -> incidents("db").stream().allMatch(incident -> incident.has("endedAt")));

@@ -103,10 +103,10 @@ class CpuShortageIT {
         WriteTraffic.Result result;
         try (WriteTraffic traffic = new WriteTraffic(quickstart.database(), WRITE_INTERVAL)) {
             traffic.start();
-            awaitWrites(traffic);
+            traffic.awaitRows(100, TIMEOUT);
             cause.execute();
             database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
-            awaitWrites(traffic);
+            traffic.awaitRows(100, TIMEOUT);
             database.awaitHealthy(TIMEOUT);
             result = traffic.finish();
         }
@@ -114,11 +114,6 @@ class CpuShortageIT {
 
         assertThat(result.lost()).isEmpty();
         assertThat(result.splitBrain()).isEmpty();
-    }
-
-    private static void awaitWrites(WriteTraffic traffic) {
-        int before = traffic.acknowledgedRows();
-        await("writes are acknowledged").atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() >= before + 100);
     }
 
     /** Describes every failover and switchover, newest first. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.platform.postgres.InMemoryTempDirFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,6 +66,29 @@ class DatabaseFailoverIT {
     @Test
     void switchoverLosesNoWrites() throws Exception {
         runWithFault("switchover", _ -> database.switchover());
+    }
+
+    /** A rolling restart does this. */
+    @Test
+    void switchoverAndBackLosesNoWrites() throws Exception {
+        database.awaitHealthy(RECOVERY_TIMEOUT);
+        String original = database.primaryNode();
+        try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
+            traffic.start();
+            for (String request : List.of("{}", "{\"target\": \"" + original + "\"}")) {
+                traffic.awaitRows(100, RECOVERY_TIMEOUT);
+                String formerPrimary = database.primaryNode();
+                quickstart.control().post(DatabaseControl.CLUSTER + "/switchover", request);
+                database.awaitPrimaryReplaced(formerPrimary, RECOVERY_TIMEOUT);
+                database.awaitHealthy(RECOVERY_TIMEOUT);
+            }
+            traffic.awaitRows(100, RECOVERY_TIMEOUT);
+            WriteTraffic.Result result = traffic.finish();
+
+            assertThat(database.primaryNode()).isEqualTo(original);
+            assertThat(result.lost()).isEmpty();
+            assertThat(result.splitBrain()).isEmpty();
+        }
     }
 
     /** Injects the fault under write load, waits for a new primary and a healthy cluster, and checks every row. */

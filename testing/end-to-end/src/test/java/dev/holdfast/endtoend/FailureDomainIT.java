@@ -59,7 +59,7 @@ class FailureDomainIT {
             quickstart.databaseNode("db-2").freeze();
             await().untilAsserted(() ->
                     assertThat(control.get("/api/v1/alerts").toString()).contains("may exist only in zone local/a"));
-            awaitWrites(traffic);
+            traffic.awaitRows(100, TIMEOUT);
             quickstart.databaseNode("db-2").thaw();
             awaitReady();
 
@@ -69,7 +69,7 @@ class FailureDomainIT {
                 quickstart.databaseNode(node).freeze();
             }
             await().until(() -> database.primaryNode().equals("db-2"));
-            awaitWrites(traffic);
+            traffic.awaitRows(100, TIMEOUT);
             for (String node : zone) {
                 quickstart.databaseNode(node).thaw();
             }
@@ -84,11 +84,6 @@ class FailureDomainIT {
         await().untilAsserted(() -> assertThat(
                         control.get(DatabaseControl.CLUSTER + "/readiness").path("conditions"))
                 .isEmpty());
-    }
-
-    private static void awaitWrites(WriteTraffic traffic) {
-        int before = traffic.acknowledgedRows();
-        await().until(() -> traffic.acknowledgedRows() >= before + 100);
     }
 
     private static ConditionFactory await() {

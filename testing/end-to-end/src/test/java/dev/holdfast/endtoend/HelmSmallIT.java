@@ -159,7 +159,7 @@ class HelmSmallIT {
         var target = new WriteTraffic.Target(installation.listener(), Map.of(), installation.password());
         try (WriteTraffic writers = new WriteTraffic(target, Duration.ofMillis(100))) {
             writers.start();
-            eventually().until(() -> writers.acknowledgedRows() > 0);
+            writers.awaitRows(1, Installation.TIMEOUT);
             fault.execute();
             eventually().untilAsserted(installation::awaitHealthy);
             WriteTraffic.Result rows = writers.finish();

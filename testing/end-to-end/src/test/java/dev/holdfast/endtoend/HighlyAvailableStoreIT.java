@@ -65,13 +65,12 @@ class HighlyAvailableStoreIT {
         WriteTraffic.Result result;
         try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
             traffic.start();
-            eventually().until(() -> traffic.acknowledgedRows() > 100);
+            traffic.awaitRows(100, TIMEOUT);
             store.freeze();
             try {
                 quickstart.databaseNode(formerPrimary).killPostmaster();
                 database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
-                int rows = traffic.acknowledgedRows();
-                eventually().until(() -> traffic.acknowledgedRows() > rows + 100);
+                traffic.awaitRows(100, TIMEOUT);
             } finally {
                 store.thaw();
             }

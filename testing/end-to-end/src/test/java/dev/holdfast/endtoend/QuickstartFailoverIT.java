@@ -111,12 +111,12 @@ class QuickstartFailoverIT {
         WriteTraffic.Result result;
         try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
             traffic.start();
-            awaitWrites(traffic);
+            traffic.awaitRows(200, TIMEOUT);
 
             quickstart.databaseNode(formerPrimary).killPostmaster();
 
             database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
-            awaitWrites(traffic);
+            traffic.awaitRows(200, TIMEOUT);
             database.awaitHealthy(TIMEOUT);
             result = traffic.finish();
         }
@@ -163,10 +163,5 @@ class QuickstartFailoverIT {
         await(node + " serves requests")
                 .atMost(TIMEOUT)
                 .until(() -> load.currentReport().countServedBy(node, from, Instant.MAX) >= 200);
-    }
-
-    private static void awaitWrites(WriteTraffic traffic) {
-        int before = traffic.acknowledgedRows();
-        await("writes are acknowledged").atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() >= before + 200);
     }
 }

@@ -94,11 +94,11 @@ class StalledPrimaryIT {
         WriteTraffic.Result result;
         try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
             traffic.start();
-            awaitMoreRows(traffic);
+            traffic.awaitRows(200, TIMEOUT);
             stall.run();
             try {
                 database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
-                awaitMoreRows(traffic);
+                traffic.awaitRows(200, TIMEOUT);
             } finally {
                 resume.run();
             }
@@ -123,10 +123,5 @@ class StalledPrimaryIT {
             return Duration.ofMillis(Long.parseLong(text.replace("ms", "")));
         }
         return Duration.parse("PT" + text);
-    }
-
-    private static void awaitMoreRows(WriteTraffic traffic) {
-        int before = traffic.acknowledgedRows();
-        await().atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() > before + 200);
     }
 }
