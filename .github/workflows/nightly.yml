@@ -10,12 +10,16 @@ jobs:
   list:
     runs-on: ubuntu-24.04
     outputs:
-      shards: ${{ steps.list.outputs.shards }}
+      hosted: ${{ steps.list.outputs.hosted }}
+      sandboxed: ${{ steps.list.outputs.sandboxed }}
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - id: list
-        run: echo "shards=$(.ci/system-tests --list | jq -Rnc '[inputs] - ["installation", "playbooks"]')" >>"$GITHUB_OUTPUT"
+        run: |
+          names() { sed -n 's/^\[\(.*\)\].*/\1/p' | jq -Rnc '[inputs]'; }
+          echo "hosted=$(grep -v ' runner=' .ci/shards | names)" >>"$GITHUB_OUTPUT"
+          echo "sandboxed=$(grep ' runner=' .ci/shards | names)" >>"$GITHUB_OUTPUT"
   shard:
     needs: list
     runs-on: ubuntu-24.04
@@ -23,7 +27,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: ${{ fromJSON(needs.list.outputs.shards) }}
+        shard: ${{ fromJSON(needs.list.outputs.hosted) }}
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
@@ -32,13 +36,14 @@ jobs:
           arguments: ${{ matrix.shard }}
   # Needs a runner that works as root, on Debian 12 with cgroup v1. The repository variable has its label.
   sandbox:
+    needs: list
     if: vars.INSTALLATION_RUNNER != ''
     runs-on: ${{ vars.INSTALLATION_RUNNER }}
     timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
-        shard: [installation, playbooks]
+        shard: ${{ fromJSON(needs.list.outputs.sandboxed) }}
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false, fetch-depth: 0}
