@@ -239,7 +239,7 @@ public final class ChartRelease {
     /** Makes the node the primary, unless it is. */
     public void switchOverTo(String node) throws Exception {
         if (!database().primaryNode().equals(node)) {
-            control.post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + node + "\"}");
+            database().switchover(node);
             await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(

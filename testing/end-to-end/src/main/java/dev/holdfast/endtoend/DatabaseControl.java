@@ -55,6 +55,11 @@ public final class DatabaseControl {
         control.post(CLUSTER + "/switchover");
     }
 
+    /** Requests a switchover to the node with the given ID. */
+    public void switchover(String target) throws IOException, InterruptedException {
+        control.post(CLUSTER + "/switchover", "{\"target\": \"" + target + "\"}");
+    }
+
     /** Acknowledges earlier automatic failovers. Too many of them would block the next one. */
     public void acknowledgeFailovers() throws IOException, InterruptedException {
         control.post(CLUSTER + "/failover/acknowledge");

@@ -83,9 +83,7 @@ class HelmSmallIT {
             // The replica of a node that has just returned may not have found the store yet.
             eventually().until(() -> {
                 if (!database.primaryNode().equals(primary)) {
-                    installation
-                            .control()
-                            .post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + primary + "\"}");
+                    database.switchover(primary);
                 }
                 return database.primaryNode().equals(primary);
             });

@@ -61,9 +61,7 @@ class StalledPrimaryIT {
         try {
             await().atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .untilAsserted(() -> quickstart
-                            .control()
-                            .post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + node + "\"}"));
+                    .untilAsserted(() -> database.switchover(node));
             await().atMost(TIMEOUT).until(database::primaryNode, node::equals);
             database.awaitHealthy(TIMEOUT);
 
