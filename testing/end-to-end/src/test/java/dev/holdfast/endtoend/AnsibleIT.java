@@ -1,12 +1,14 @@
 package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -207,8 +209,41 @@ class AnsibleIT {
         }
     }
 
+    /** While the gateway at the floating address is down, its host forwards new connections to another one. */
     @Test
     @Order(8)
+    void resetsAConnectionThatWasForwardedToALostHost() throws Exception {
+        awaitHealthy();
+        String holder = findHost("ip address show to " + ADDRESS);
+        hosts.on(holder, "systemctl stop holdfast@gateway");
+        try (Socket socket = new Socket(ADDRESS, 80)) {
+            String target = findHost("ss -Htn sport = :80 and dport = :" + socket.getLocalPort());
+            hosts.cut(target);
+            try {
+                socket.setSoTimeout(60_000);
+                socket.getOutputStream().write('G');
+
+                assertThatThrownBy(socket.getInputStream()::read).hasMessage("Connection reset");
+            } finally {
+                hosts.mend(target);
+            }
+        } finally {
+            hosts.on(holder, "systemctl start holdfast@gateway");
+        }
+    }
+
+    /** Returns the first host on which the command prints anything. */
+    private String findHost(String command) throws Exception {
+        for (String host : hosts.names()) {
+            if (!hosts.on(host, command).isEmpty()) {
+                return host;
+            }
+        }
+        throw new AssertionError("No host has output for: " + command);
+    }
+
+    @Test
+    @Order(9)
     void replacesALostHost() throws Throwable {
         underLoad("replace host-2", () -> {
             hosts.start("host-2", "10.77.0.22");
@@ -219,14 +254,14 @@ class AnsibleIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void recoversFromTheRebootOfAllHosts() throws Throwable {
         underLoad("reboot", hosts::reboot);
         assertNoRisk();
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void addsADatabaseAndAHost() throws Throwable {
         hosts.start("host-4", "10.77.0.14");
         hosts.writeInventory(FLOATING + TWO_DATABASES);
@@ -240,7 +275,7 @@ class AnsibleIT {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void publishesTheHealthyGatewaysInDns() throws Exception {
         String secret = "YSBzZWNyZXQgb2Ygc29tZSBsZW5ndGggZm9yIHRlc3Rz";
         Files.writeString(directory.resolve("zone"), "@ 60 SOA ns admin 1 60 60 600 1\n@ NS ns\nns A 127.0.0.1\n");
