@@ -103,9 +103,15 @@ final class AnsibleHosts {
         return result.output();
     }
 
+    /**
+     * Runs a playbook at a low priority, because Ansible would otherwise get as much CPU time as all hosts together.
+     * Linux schedules sessions (autogroups) before their processes, so {@code nice} alone is not enough.
+     */
     Shell.Result attempt(String playbook) throws Exception {
-        Shell.Result result =
-                shell.attempt("ansible-playbook -i %s/inventory.yml holdfast.hosts.%s".formatted(directory, playbook));
+        String command = "{ echo 10 >/proc/self/autogroup; } 2>/dev/null;"
+                + " exec nice -n 10 ansible-playbook -i %s/inventory.yml holdfast.hosts.%s"
+                        .formatted(directory, playbook);
+        Shell.Result result = shell.attempt("setsid --wait sh -c " + Shell.quote(command));
         System.out.println(result.output());
         return result;
     }
