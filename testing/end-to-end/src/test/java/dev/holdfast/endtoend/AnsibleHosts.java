@@ -62,7 +62,8 @@ final class AnsibleHosts {
         } else {
             hosts.add(host);
         }
-        shell.run(("docker run -d --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt apparmor=unconfined"
+        shell.run(("docker run -d --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_NICE"
+                        + " --security-opt apparmor=unconfined"
                         + " --cgroupns private --tmpfs /run --network %1$s --ip %3$s --name %1$s-%2$s --hostname %2$s"
                         + " -v %1$s-backups:/mnt/backups ${HOLDFAST_TEST_APT:+-v $HOLDFAST_TEST_APT:/apt:ro}"
                         + " holdfast-test-ansible-host")
