@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +23,7 @@ final class AnsibleHosts {
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private final String name = "holdfast-test-" + UUID.randomUUID().toString().substring(0, 8);
-    private final List<String> hosts = new ArrayList<>();
+    private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Path directory;
     private final Shell shell;
 
@@ -52,15 +52,17 @@ final class AnsibleHosts {
     }
 
     List<String> names() {
-        return List.copyOf(hosts);
+        return List.copyOf(addresses.keySet());
+    }
+
+    String address(String host) {
+        return Objects.requireNonNull(addresses.get(host), host);
     }
 
     /** Starts an empty host at the address, in place of the one with that name if there is one. */
     void start(String host, String address) throws Exception {
-        if (hosts.contains(host)) {
+        if (addresses.put(host, address) != null) {
             shell.run("docker rm -fv " + container(host));
-        } else {
-            hosts.add(host);
         }
         shell.run(("docker run -d --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_NICE"
                         + " --security-opt apparmor=unconfined"
@@ -73,7 +75,7 @@ final class AnsibleHosts {
 
     /** Writes the inventory, with these lines of variables in addition to those that every installation needs. */
     void writeInventory(String variables) throws IOException {
-        String members = hosts.stream()
+        String members = names().stream()
                 .map(host -> "%s: {ansible_host: %s}".formatted(host, container(host)))
                 .collect(Collectors.joining(", "));
         Files.writeString(
@@ -157,7 +159,7 @@ final class AnsibleHosts {
 
     /** Kills all hosts at once, and starts them again. */
     void reboot() throws Exception {
-        String all = hosts.stream().map(this::container).collect(Collectors.joining(" "));
+        String all = names().stream().map(this::container).collect(Collectors.joining(" "));
         shell.run("docker kill %1$s; docker wait %1$s; docker start %1$s".formatted(all));
     }
 
@@ -167,7 +169,7 @@ final class AnsibleHosts {
 
     /** Prints the logs first. */
     void remove() throws Exception {
-        for (String host : hosts) {
+        for (String host : names()) {
             System.out.println(shell.attempt("docker exec %s journalctl -n 300 -u 'holdfast*' -u etcd -u keepalived"
                             .formatted(container(host)))
                     .output());

@@ -306,7 +306,7 @@ class AnsibleIT {
 
             eventually()
                     .untilAsserted(() -> assertThat(hosts.shell().run(lookup).lines())
-                            .containsExactlyInAnyOrder("10.77.0.11", "10.77.0.22", "10.77.0.14"));
+                            .containsExactlyInAnyOrder("10.77.0.11", hosts.address("host-2"), "10.77.0.14"));
         } finally {
             server.destroy();
         }
