@@ -10,7 +10,7 @@ Usage: testing/benchmarks/rejoin.sh [--baseline COMMIT] [--jar FILE] [--baseline
 Runs three node agents, loads a database, lets the primary diverge by a few kB, promotes a standby, and measures the bytes
 that the former primary's agent and its child processes write until it streams again. Needs PostgreSQL with pg_rewind.
 
-  --baseline COMMIT    the commit to compare with; default f399b9d7
+  --baseline COMMIT    the commit to compare with; default c2c509e4, which is version 0.1.0
   --jar FILE           a node-agent.jar to use in place of building HEAD
   --baseline-jar FILE  the same for the baseline
   --megabytes N        size of the database; default 1024
@@ -25,7 +25,7 @@ fail() {
 
 home=$(cd "$(dirname "$0")/../.." && pwd -P)
 . "$home/.mvn/jdk.sh"
-declare -A commit=([current]=HEAD [baseline]=f399b9d7) jar written
+declare -A commit=([current]=HEAD [baseline]=c2c509e4) jar written
 megabytes=1024
 retain_wal=no
 while (($#)); do
@@ -62,24 +62,15 @@ build() {
   jar[$1]=$work/source-$1/node-agent/target/node-agent.jar
 }
 
-# Selects the setting, path, field and scope names for a jar. Agents that contain OrderDesk call a command an "order".
-select_api_names() {
-  if grep -qaF /OrderDesk.class "${jar[$1]}"; then
-    wait_setting=order-wait command_path=orders token_field=number scope=service
-  else
-    wait_setting=command-wait command_path=commands token_field=fencingToken scope=node-control
-  fi
-}
-
 start_agent() {
   local directory=$work/nodes/db-$2
   mkdir -p "$directory"
   "$JAVA_HOME/bin/java" "@$home/deploy/jvm/"{common,agent}.options -jar "${jar[$1]}" \
     --server.address=127.0.0.1 --server.port=$((port + 10 + $2)) \
-    '--holdfast.access.tokens[0].name=benchmark' "--holdfast.access.tokens[0].scopes=$scope" \
+    '--holdfast.access.tokens[0].name=benchmark' '--holdfast.access.tokens[0].scopes=node-control' \
     "--holdfast.access.tokens[0].sha256=$(printf benchmark | sha256sum | cut -d' ' -f1)" \
     --holdfast.agent.{cluster=db,node=db-"$2",state-directory="$directory/agent"} \
-    --holdfast.agent.{stop-with-agent=true,"$wait_setting"=1m,isolation-timeout=1h} \
+    --holdfast.agent.{stop-with-agent=true,command-wait=1m,isolation-timeout=1h} \
     --holdfast.agent.postgres.{data-directory="$directory/data",port=$((port + $2)),password=$PGPASSWORD} \
     --holdfast.agent.postgres.{listen-addresses=127.0.0.1,parameters.unix_socket_directories=} \
     >"$directory/agent.log" 2>&1 &
@@ -88,11 +79,11 @@ start_agent() {
 
 # Usage: send NODE EPOCH STEP ACTION. Repeats the command until it has finished.
 send() {
-  local response url=http://127.0.0.1:$((port + 10 + $1))/api/v1/agent/$command_path
+  local response url=http://127.0.0.1:$((port + 10 + $1))/api/v1/agent/commands
   while :; do
     response=$(curl -sS --retry 60 --retry-connrefused --retry-delay 1 "$url" \
       -H 'Authorization: Bearer benchmark' -H 'Content-Type: application/json' \
-      -d "{\"cluster\": \"db\", \"node\": \"db-$1\", \"$token_field\": {\"epoch\": $2, \"step\": $3}, \"action\": $4}" 2>/dev/null)
+      -d "{\"cluster\": \"db\", \"node\": \"db-$1\", \"fencingToken\": {\"epoch\": $2, \"step\": $3}, \"action\": $4}" 2>/dev/null)
     [[ $response != *'"outcome":"DONE"'* ]] || return 0
     [[ $response == *'"outcome":"IN_PROGRESS"'* ]] || fail "db-$1 did not run $4: $response"
   done
@@ -113,7 +104,6 @@ bytes_written() {
 
 measure() {
   local node before
-  select_api_names "$1"
   for node in 1 2 3; do start_agent "$1" $node; done
   send 1 1 1 '{"type": "CREATE"}'
   sql 1 "CREATE TABLE ballast AS SELECT repeat('x', 970) FROM generate_series(1, $megabytes * 1024); CREATE TABLE recent (id int)"

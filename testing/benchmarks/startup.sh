@@ -10,7 +10,7 @@ Usage: testing/benchmarks/startup.sh [--baseline COMMIT] [--current-only] [--no-
 Clones HEAD and the baseline, and starts ./quickstart twice in each with default options. Measures the time to "ready:"
 and the total proportional set size (PSS) of its processes. Uncommitted changes are not measured.
 
-  --baseline COMMIT  the commit to compare with; default 5628867e
+  --baseline COMMIT  the commit to compare with; default c2c509e4, which is version 0.1.0
   --current-only     measure HEAD only and print no ratios
   --no-warm-up       skip the builds that fill the Maven cache, if both commits were built here before
   --seconds N        how long each start runs after "ready:" and after its last background cache dump, before
@@ -25,7 +25,7 @@ fail() {
 }
 
 home=$(cd "$(dirname "$0")/../.." && pwd -P)
-declare -A commit=([current]=HEAD [baseline]=5628867e) seconds memory peak
+declare -A commit=([current]=HEAD [baseline]=c2c509e4) seconds memory peak
 sides=(current baseline)
 warm_up=yes
 run_seconds=15

@@ -18,18 +18,8 @@ public final class BaselineOptions {
     @Option(
             names = "--baseline-commit",
             paramLabel = "COMMIT",
-            description = "The commit to compare with (default: ${DEFAULT-VALUE}).")
-    private String commit;
-
-    /** Creates the options with {@link Build#BASELINE} as the default commit. */
-    public BaselineOptions() {
-        this(Build.BASELINE);
-    }
-
-    /** Creates the options with the given default commit. */
-    public BaselineOptions(String commit) {
-        this.commit = commit;
-    }
+            description = "The commit to compare with (default: ${DEFAULT-VALUE}, which is version 0.1.0).")
+    private String commit = "c2c509e4";
 
     /** Returns the baseline, and builds it unless an earlier run has done so. */
     public Build build() throws IOException, InterruptedException {

@@ -1,35 +1,24 @@
 package dev.holdfast.benchmarks;
 
-import dev.holdfast.api.access.Scope;
 import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The packaged programs of one commit.
  *
  * @param home the root of the source tree
- * @param scopes the token scopes for the requests of a benchmark and of the control services
- * @param formerNames the API names that differ in this commit, by their current name
  */
-public record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
-
-    /** The default baseline, whose API had other names. */
-    public static final String BASELINE = "f399b9d7";
+public record Build(Path home) {
 
     /** The control services, in startup order. */
     public static final List<String> SERVICES = List.of(Services.REGION, Services.HEALTH, Services.FAILOVER);
 
     public static Build current() {
-        return withCurrentApi(Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath());
-    }
-
-    private static Build withCurrentApi(Path home) {
-        return new Build(home, List.of(Scope.ADMIN.name(), Scope.SERVICE.name()), Map.of());
+        return new Build(Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath());
     }
 
     /** Builds the commit in a subdirectory of {@code cache}, unless an earlier run has done so. */
@@ -54,30 +43,7 @@ public record Build(Path home, List<String> scopes, Map<String, String> formerNa
                     "package");
             Files.createFile(marker);
         }
-        if (!commit.equals(BASELINE)) {
-            return withCurrentApi(home);
-        }
-        return new Build(
-                home,
-                List.of("service"),
-                Map.of(
-                        "acceptedToken", "accepted",
-                        "effective", "inForce",
-                        "fencingToken", "number",
-                        "guaranteed", "claimed",
-                        "knownState", "known"));
-    }
-
-    /** Returns this commit's name for a JSON field or query parameter. */
-    public String name(String current) {
-        return formerNames.getOrDefault(current, current);
-    }
-
-    /** Returns the declaration of a PostgreSQL cluster. Before ADR 62, its settings were nested and it had no type. */
-    public Map<String, Object> postgresCluster(Object failover, List<Object> nodes) {
-        return Files.exists(home.resolve("docs/adr/0062-cluster-types.md"))
-                ? Map.of("type", "POSTGRESQL", "failover", failover, "nodes", nodes)
-                : Map.of("postgresql", Map.of("failover", failover), "nodes", nodes);
+        return new Build(home);
     }
 
     private static void run(Path directory, String... command) throws IOException, InterruptedException {

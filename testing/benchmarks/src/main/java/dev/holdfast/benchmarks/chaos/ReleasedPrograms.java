@@ -19,8 +19,6 @@ import java.util.SequencedMap;
  */
 record ReleasedPrograms(Object runtime) implements SitePrograms {
 
-    static final String COMMIT = "c2c509e4";
-
     /** @param home the source tree of the build */
     static SitePrograms prepare(Path home, QuickstartDirectory data) throws IOException {
         URL launcher = Services.jar(home, Services.LAUNCHER).toUri().toURL();
@@ -62,7 +60,7 @@ record ReleasedPrograms(Object runtime) implements SitePrograms {
         try {
             return (T) runtime.getClass().getMethod(method, types).invoke(runtime, (Object[]) arguments);
         } catch (ReflectiveOperationException e) {
-            throw new IOException("cannot call " + method + " of " + COMMIT, e);
+            throw new IOException("cannot call " + method + " of version 0.1.0", e);
         }
     }
 }

@@ -81,7 +81,7 @@ final class SiteLossBenchmark extends Benchmark {
     private boolean patroni;
 
     @Mixin
-    private BaselineOptions baselineOptions = new BaselineOptions(ReleasedPrograms.COMMIT);
+    private BaselineOptions baselineOptions = new BaselineOptions();
 
     @Mixin
     private RunOptions runOptions = new RunOptions(5);

@@ -75,7 +75,7 @@ record FirstFailoverComparison(Build baseline, List<Fault> faults, List<String> 
                     .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> database.primary()
-                                    .path(build.name("guaranteed"))
+                                    .path("guaranteed")
                                     .path("standbys")
                                     .size()
                             == 2);

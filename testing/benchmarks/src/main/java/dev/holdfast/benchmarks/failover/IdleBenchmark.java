@@ -59,7 +59,7 @@ final class IdleBenchmark extends Benchmark {
     private DurationOptions durations = new DurationOptions(120, 300);
 
     @Mixin
-    private BaselineOptions baselineOptions = new BaselineOptions("5628867e");
+    private BaselineOptions baselineOptions = new BaselineOptions();
 
     private IdleBenchmark() {}
 

@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.fleet;
 
+import dev.holdfast.api.access.Scope;
 import dev.holdfast.benchmarks.Build;
 import dev.holdfast.quickstart.control.ControlApiClient;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
@@ -37,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A store behind a {@link DelayProxy}, one replica of each control service, and simulated three-node clusters. */
 final class Fleet implements AutoCloseable {
 
+    private static final List<String> SCOPES = List.of(Scope.ADMIN.name(), Scope.SERVICE.name());
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String REGION = "local";
@@ -94,7 +96,7 @@ final class Fleet implements AutoCloseable {
                 "holdfast.services.gateways", List.of(),
                 "holdfast.access.service-token", secrets.get(TOKEN),
                 "holdfast.access.tokens",
-                        List.of(Map.of("name", TOKEN, "sha256", secrets.hash(TOKEN), "scopes", build.scopes())));
+                        List.of(Map.of("name", TOKEN, "sha256", secrets.hash(TOKEN), "scopes", SCOPES)));
         Map<String, String> environment = new HashMap<>(store);
         environment.computeIfPresent(
                 "HOLDFAST_STORE_URL", (_, url) -> url.replace(":" + storePort, ":" + proxy.port()));
@@ -129,7 +131,7 @@ final class Fleet implements AutoCloseable {
             List<Object> declarations = new ArrayList<>();
             for (String zone : ZONES) {
                 String host = "127.%d.%d.%d".formatted(10 + nodes.size(), number / 250, 1 + number % 250);
-                SimulatedNode node = new SimulatedNode(build, id(number), id(number) + "-" + zone, host, nodes);
+                SimulatedNode node = new SimulatedNode(id(number), id(number) + "-" + zone, host, nodes);
                 nodes.add(node);
                 node.start();
                 declarations.add(node.declaration(REGION, zone));
@@ -137,7 +139,9 @@ final class Fleet implements AutoCloseable {
             clusters.add(nodes);
             // One cluster fails over more often than flap protection allows by default.
             Object failover = Map.of("flapping", Map.of("limit", 1000));
-            put("/api/v1/clusters/" + id(number), build.postgresCluster(failover, declarations));
+            put(
+                    "/api/v1/clusters/" + id(number),
+                    Map.of("type", "POSTGRESQL", "failover", failover, "nodes", declarations));
             if (number >= MAX_BOOTSTRAPPING) {
                 awaitSteady(number - MAX_BOOTSTRAPPING);
             }
@@ -176,7 +180,7 @@ final class Fleet implements AutoCloseable {
             JsonNode primary = api(Services.FAILOVER).get(path + "/primary").orElseGet(JSON::missingNode);
             List<String> health = api(Services.REGION).get(path).orElseThrow().findValuesAsString("health");
             if (primary.path("phase").asString("").equals("STEADY")
-                    && primary.path(build.name("guaranteed")).path("standbys").size() == ZONES.size() - 1
+                    && primary.path("guaranteed").path("standbys").size() == ZONES.size() - 1
                     && Set.copyOf(health).equals(Set.of("HEALTHY"))) {
                 return;
             }

@@ -1,6 +1,5 @@
 package dev.holdfast.benchmarks.fleet;
 
-import dev.holdfast.benchmarks.Build;
 import dev.holdfast.model.postgres.ServerParameters;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.group.ChannelGroup;
@@ -34,7 +33,6 @@ final class SimulatedNode {
     /** The WAL never grows, so all nodes are always caught up. */
     private static final String LSN = "0/3000000";
 
-    private final Build build;
     private final String cluster;
     private final String id;
     private final String host;
@@ -65,8 +63,7 @@ final class SimulatedNode {
      * @param host a loopback address of its own, so that no other socket takes its ports while it is down
      * @param peers all nodes of the cluster, including this one
      */
-    SimulatedNode(Build build, String cluster, String id, String host, List<SimulatedNode> peers) {
-        this.build = build;
+    SimulatedNode(String cluster, String id, String host, List<SimulatedNode> peers) {
         this.cluster = cluster;
         this.id = id;
         this.host = host;
@@ -142,7 +139,7 @@ final class SimulatedNode {
         }
         synchronized (peers) {
             List<String> hold = uri.parameters().get("holdMillis");
-            return hold != null && List.of(state).equals(uri.parameters().get(build.name("knownState")))
+            return hold != null && List.of(state).equals(uri.parameters().get("knownState"))
                     ? stateChanged
                             .asMono()
                             .timeout(Duration.ofMillis(Long.parseLong(hold.getFirst())), Mono.empty())
@@ -153,7 +150,7 @@ final class SimulatedNode {
 
     private JsonNode execute(JsonNode command) {
         synchronized (peers) {
-            JsonNode received = command.required(build.name("fencingToken"));
+            JsonNode received = command.required("fencingToken");
             boolean stale = received.path("step").asLong() < token.path("step").asLong();
             if (!stale) {
                 token = received;
@@ -167,7 +164,7 @@ final class SimulatedNode {
             return JSON.createObjectNode()
                     .put("outcome", stale ? "SUPERSEDED" : "DONE")
                     .put("detail", "simulated")
-                    .set(build.name("fencingToken"), received)
+                    .set("fencingToken", received)
                     .set("report", report());
         }
     }
@@ -233,7 +230,7 @@ final class SimulatedNode {
             }
             if (isPrimary()) {
                 ObjectNode flushed = report.putObject("sender")
-                        .set(build.name("effective"), quorum)
+                        .set("effective", quorum)
                         .put("since", LSN)
                         .putObject("flushed");
                 peers.stream().filter(peer -> equals(peer.upstream)).forEach(peer -> flushed.put(peer.id, LSN));
@@ -258,7 +255,7 @@ final class SimulatedNode {
                     .put("role", role)
                     .put("promotable", promotable)
                     .put("stoppedCleanly", false)
-                    .set(build.name("acceptedToken"), token);
+                    .set("acceptedToken", token);
         }
     }
 }

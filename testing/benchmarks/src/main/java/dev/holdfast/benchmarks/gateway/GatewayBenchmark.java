@@ -261,11 +261,7 @@ final class GatewayBenchmark extends Benchmark {
         await("all nodes receive traffic")
                 .atMost(START_TIMEOUT)
                 .until(
-                        () -> quickstart
-                                .control()
-                                .get("/api/v1/clusters/bench")
-                                // The baseline has this field at another depth.
-                                .findValuesAsString("takesTraffic"),
+                        () -> quickstart.control().get("/api/v1/clusters/bench").findValuesAsString("takesTraffic"),
                         values -> Set.copyOf(values).equals(Set.of("true")));
     }
 

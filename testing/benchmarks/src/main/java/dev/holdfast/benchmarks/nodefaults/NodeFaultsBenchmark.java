@@ -69,7 +69,7 @@ final class NodeFaultsBenchmark extends Benchmark {
     private boolean baseline;
 
     @Mixin
-    private BaselineOptions baselineOptions = new BaselineOptions("c2c509e4");
+    private BaselineOptions baselineOptions = new BaselineOptions();
 
     private NodeFaultsBenchmark() {}
 

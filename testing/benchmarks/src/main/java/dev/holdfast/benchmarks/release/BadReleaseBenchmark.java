@@ -46,7 +46,7 @@ final class BadReleaseBenchmark extends Benchmark {
     private int rate = 5;
 
     @Mixin
-    private BaselineOptions baselineOptions = new BaselineOptions("5628867e");
+    private BaselineOptions baselineOptions = new BaselineOptions();
 
     private BadReleaseBenchmark() {}
 

@@ -96,7 +96,7 @@ final class UpgradeBenchmark extends Benchmark {
     private Path newBin = Path.of("/usr/lib/postgresql/18/bin");
 
     @Mixin
-    private BaselineOptions baselineOptions = new BaselineOptions("c2c509e4");
+    private BaselineOptions baselineOptions = new BaselineOptions();
 
     /**
      * The measurements with one row in each table, in milliseconds.
