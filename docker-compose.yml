@@ -216,6 +216,8 @@ services:
       test: curl -fsS --cacert /etc/holdfast/secrets/ca.crt https://127.0.0.1:9000/actuator/health/readiness
     depends_on:
       region: {condition: service_healthy}
+    # Four times the default, so that requests do not wait behind busy databases and control services.
+    cpu_shares: 4096
     # The gateway reads the routing feed, and has no access to the store.
     networks: [default]
     environment:
