@@ -22,7 +22,7 @@ runs:
         docker run --rm --init --privileged --workdir /holdfast --env JAVA_HOME=/opt/jdk \
           --volume "$PWD:/holdfast" --volume "$HOME/.m2:/root/.m2" --volume "$RUNNER_TEMP/jdk:/opt/jdk:ro" \
           --volume "$RUNNER_TEMP/micromamba:/usr/local/bin/micromamba:ro" \
-          node:20-bookworm sh -c "git config --global safe.directory /holdfast && .ci/run $ARGUMENTS"
+          node:26-bookworm sh -c "git config --global safe.directory /holdfast && .ci/run $ARGUMENTS"
     - if: failure()
       uses: actions/upload-artifact@v4
       with:

@@ -104,7 +104,7 @@ class MajorUpgradeIT {
     /** The schema of a real application, with partitions and functions. */
     private static String jobQueueSchema() throws IOException {
         Path program = OptionalTools.require(
-                OptionalTools.onPath("pg-boss").findFirst(), "pg-boss; run npm install --global pg-boss@12.40.0");
+                OptionalTools.onPath("pg-boss").findFirst(), "pg-boss; run npm install --global pg-boss@12.45.0");
         return SystemCommand.run(program.toString(), "plans", "create");
     }
 
