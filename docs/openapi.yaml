@@ -324,6 +324,7 @@ paths:
         schema:
           type: "integer"
           format: "int64"
+          minimum: 0
         description: "Cursor from `next` of the previous page."
       responses:
         "200":
@@ -5532,6 +5533,7 @@ paths:
         schema:
           type: "integer"
           format: "int64"
+          minimum: 0
       responses:
         "200":
           description: "OK"
@@ -5724,6 +5726,7 @@ paths:
         schema:
           type: "integer"
           format: "int64"
+          minimum: 0
         description: "Revision of the last event received. The stream resumes after it."
       - name: "after"
         in: "query"
@@ -5732,6 +5735,7 @@ paths:
         schema:
           type: "integer"
           format: "int64"
+          minimum: 0
       responses:
         "200":
           description: "OK"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Netty 4.2.18.Final.
+# Netty 4.2.18.Final. Version 4.2.22.Final no longer does this.
 #
 # Expected: with ALLOW_HALF_CLOSURE, a channel can send a response of any size after its peer has shut down its output.
 # Observed: NIO can. With epoll, a write that does not fit in the socket buffers fails, because the idle channel has

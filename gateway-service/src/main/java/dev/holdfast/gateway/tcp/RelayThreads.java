@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.gateway.http.workaround.HalfCloseSafeEpoll;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
@@ -28,7 +28,7 @@ record RelayThreads(
         int count = LoopResources.DEFAULT_IO_WORKER_COUNT;
         return LoopResources.DEFAULT_NATIVE && Epoll.isAvailable()
                 ? new RelayThreads(
-                        new MultiThreadIoEventLoopGroup(count, threads, HalfCloseSafeEpoll.newFactory()),
+                        new MultiThreadIoEventLoopGroup(count, threads, EpollIoHandler.newFactory()),
                         EpollServerSocketChannel.class,
                         EpollSocketChannel.class)
                 : new RelayThreads(

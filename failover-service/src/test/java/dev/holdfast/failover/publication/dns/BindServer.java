@@ -19,6 +19,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.TSIG;
+import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
@@ -183,8 +184,10 @@ public final class BindServer implements AutoCloseable {
         return query(name, Type.A).findFirst().orElseThrow().getTTL();
     }
 
-    public List<String> txtRecords(String name) {
-        return query(name, Type.TXT).map(Record::rdataToString).toList();
+    public List<List<String>> txtRecords(String name) {
+        return query(name, Type.TXT)
+                .map(found -> ((TXTRecord) found).getStrings())
+                .toList();
     }
 
     private Stream<Record> query(String name, int type) {

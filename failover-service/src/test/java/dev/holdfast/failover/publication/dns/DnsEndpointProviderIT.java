@@ -67,8 +67,11 @@ class DnsEndpointProviderIT {
         assertThat(bind.addresses("plain-ro.example.org.")).containsExactly("10.0.0.2", "fd00:0:0:0:0:0:0:3");
         assertThat(bind.ttl("plain-rw.example.org.")).isEqualTo(5);
         assertThat(bind.txtRecords("plain._holdfast.example.org."))
-                .containsExactly("\"holdfast-epoch=1\" \"holdfast-revision=10\" \"name=plain-rw.example.org.\""
-                        + " \"name=plain-ro.example.org.\"");
+                .containsExactly(List.of(
+                        "holdfast-epoch=1",
+                        "holdfast-revision=10",
+                        "name=plain-rw.example.org.",
+                        "name=plain-ro.example.org."));
         assertThat(provider.read().content()).isEqualTo(provider.toContent(endpoints));
         assertThat(provider.read().version()).contains(new PublishedVersion(1, 10));
     }
@@ -143,7 +146,7 @@ class DnsEndpointProviderIT {
 
         assertThat(provider.read()).isEqualTo(emptyState());
         assertThat(bind.addresses("gone-rw.example.org.")).isEmpty();
-        assertThat(bind.txtRecords("gone-rw.example.org.")).containsExactly("\"foreign\"");
+        assertThat(bind.txtRecords("gone-rw.example.org.")).containsExactly(List.of("foreign"));
     }
 
     @Test

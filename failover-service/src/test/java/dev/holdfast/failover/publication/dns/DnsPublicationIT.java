@@ -98,8 +98,7 @@ class DnsPublicationIT {
         assertThat(bind.addresses(RO)).containsExactly("10.0.0.3");
         assertThat(bind.txtRecords("orders._holdfast.example.org."))
                 .singleElement()
-                .asString()
-                .contains("holdfast-epoch=2");
+                .satisfies(strings -> assertThat(strings).contains("holdfast-epoch=2"));
 
         cluster.setHealth(3, HealthStatus.UNHEALTHY);
         await(() -> bind.addresses(RO).isEmpty());

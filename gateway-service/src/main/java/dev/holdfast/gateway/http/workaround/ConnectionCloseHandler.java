@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * closing may be the only way to end the response. Also closes it if the request body does not end soon after an early
  * response.
  *
- * <p>Reactor Netty 1.3.9 can leave a request without a response when it decides itself to close a connection. This
+ * <p>Reactor Netty 1.4.1 can leave a request without a response when it decides itself to close a connection. This
  * handler, which sits between the request validator and Reactor Netty, takes over that decision.
  */
 public final class ConnectionCloseHandler extends ChannelDuplexHandler {

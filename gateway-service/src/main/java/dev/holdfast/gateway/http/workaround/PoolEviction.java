@@ -5,7 +5,7 @@ import java.util.function.BiPredicate;
 import reactor.netty.Connection;
 import reactor.netty.resources.ConnectionProvider.ConnectionMetadata;
 
-/** Replaces the default eviction rule of Reactor Netty 1.3.9, whose HTTP/2 pools reuse non-persistent connections. */
+/** Replaces the default eviction rule of Reactor Netty 1.4.1, whose HTTP/2 pools reuse non-persistent connections. */
 public final class PoolEviction {
 
     private PoolEviction() {}

@@ -20,7 +20,7 @@ import reactor.netty.NettyPipeline;
  * HTTP codec of each upstream connection or stream.
  *
  * <ul>
- *   <li>Interim responses go to the listener. Reactor Netty 1.3.9 treats every 1xx except 100 as the final response.
+ *   <li>Interim responses go to the listener. Reactor Netty 1.4.1 treats every 1xx except 100 as the final response.
  *   <li>Headers that arrive without content are followed by an empty chunk, because Spring 7.0 withholds the headers
  *       until the first chunk.
  *   <li>A malformed body closes the connection, so that it counts as the node's failure. Reactor Netty

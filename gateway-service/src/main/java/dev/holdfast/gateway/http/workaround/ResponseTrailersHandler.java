@@ -13,7 +13,7 @@ import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
- * Appends trailers to the in-flight response on a client's connection. Reactor Netty 1.3.9 rejects trailers with names
+ * Appends trailers to the in-flight response on a client's connection. Reactor Netty 1.4.1 rejects trailers with names
  * such as {@code retry-after} or {@code date}, which are valid gRPC metadata. It then omits the remaining trailers as
  * well, which can include the status of the call.
  */

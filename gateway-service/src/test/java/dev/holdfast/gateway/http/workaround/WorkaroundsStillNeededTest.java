@@ -3,31 +3,16 @@ package dev.holdfast.gateway.http.workaround;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.gateway.TestNode;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.codec.http.HttpClientCodec;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -54,16 +39,6 @@ class WorkaroundsStillNeededTest {
     @AfterEach
     void stopServers() {
         servers.forEach(DisposableServer::disposeNow);
-    }
-
-    @Test
-    void epollFailsLargeWriteAfterHalfClose() throws Exception {
-        assumeTrue(Epoll.isAvailable(), "epoll exists only on Linux");
-
-        assertThat(writesAfterHalfClose(HalfCloseSafeEpoll.newFactory())).isTrue();
-        assertThat(writesAfterHalfClose(EpollIoHandler.newFactory()))
-                .as("remove HalfCloseSafeEpoll")
-                .isFalse();
     }
 
     @Test
@@ -154,7 +129,7 @@ class WorkaroundsStillNeededTest {
     void connectionCloseWasReviewedForThisVersion() {
         assertThat(HttpServer.class.getPackage().getImplementationVersion())
                 .as("run HttpComplianceIT and HttpFuzzIT without ConnectionCloseHandler.removeCloseOption")
-                .isEqualTo("1.3.9");
+                .isEqualTo("1.4.1");
     }
 
     private HttpClient clientOfHttp2Server(HttpClient client, TestNode.Behavior behavior) {
@@ -174,28 +149,5 @@ class WorkaroundsStillNeededTest {
                 .handle((in, out) -> in.receive().concatMap(request -> out.sendString(Mono.just(response))))
                 .bindNow());
         return HttpClient.newConnection().runOn(THREADS).remoteAddress(servers.getLast()::address);
-    }
-
-    /** Writes more than the socket buffers hold, after the peer has shut down its output. */
-    private static boolean writesAfterHalfClose(IoHandlerFactory epoll) throws Exception {
-        EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, epoll);
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            EpollSocketChannel channel = new EpollSocketChannel();
-            channel.config().setAllowHalfClosure(true).setAutoRead(false);
-            group.register(channel).sync();
-            channel.connect(server.getLocalSocketAddress()).sync();
-            try (Socket peer = server.accept()) {
-                peer.setSoTimeout((int) TIMEOUT.toMillis());
-                peer.shutdownOutput();
-                await().atMost(TIMEOUT).until(channel::isInputShutdown);
-                ChannelFuture write = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[16 << 20]))
-                        .addListener(ChannelFutureListener.CLOSE);
-                group.submit(() -> {}).sync();
-                peer.getInputStream().transferTo(OutputStream.nullOutputStream());
-                return write.await().isSuccess();
-            }
-        } finally {
-            group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
-        }
     }
 }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
+import org.springdoc.core.customizers.ParameterCustomizer;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -60,6 +61,19 @@ class OpenApiCustomizers {
     @Bean
     GlobalOperationCustomizer failuresAndWriteHeaders() {
         return OpenApiCustomizers::documentOperation;
+    }
+
+    /** A parameter can be absent but never null. springdoc also allows null if its field is {@code @Nullable}. */
+    @Bean
+    ParameterCustomizer nonNullParameters() {
+        return (parameter, _) -> {
+            if (parameter != null
+                    && parameter.getSchema() != null
+                    && parameter.getSchema().getTypes() != null) {
+                parameter.getSchema().getTypes().remove("null");
+            }
+            return parameter;
+        };
     }
 
     private static Operation documentOperation(Operation operation, HandlerMethod method) {
