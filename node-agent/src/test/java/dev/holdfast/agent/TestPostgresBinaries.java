@@ -105,7 +105,7 @@ public final class TestPostgresBinaries {
                                 .openStream()));
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /** Returns the command prefix that lets root run PostgreSQL's programs; empty for other users. */

@@ -45,6 +45,6 @@ public final class AppliedConditions {
                 unmet.add(description);
             }
         }
-        return unmet;
+        return List.copyOf(unmet);
     }
 }

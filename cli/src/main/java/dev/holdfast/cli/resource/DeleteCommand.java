@@ -83,6 +83,6 @@ public final class DeleteCommand implements Runnable {
                 && session.api().find(ResourceKind.APPLICATION.path(id)).isPresent()) {
             removals.add("removed application: " + id);
         }
-        return removals;
+        return List.copyOf(removals);
     }
 }

@@ -18,6 +18,7 @@ import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.ServerRole;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -237,7 +238,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
         retained.addAll(conditions.primaryState().desired().standbys());
         Set<String> orphaned = new HashSet<>(primary.maintenance().slots());
         retained.forEach(node -> orphaned.remove(SlotName.of(node)));
-        return orphaned;
+        return Collections.unmodifiableSet(orphaned);
     }
 
     private void addPrimaryCommands(List<NodeCommand> commands, NodeObservation report) {

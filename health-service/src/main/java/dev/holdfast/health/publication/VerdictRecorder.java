@@ -63,7 +63,7 @@ final class VerdictRecorder {
             change.recordAll(events);
             change.putHealth(verdicts);
         }
-        return verdicts;
+        return List.copyOf(verdicts);
     }
 
     private static EventType eventTypeFor(NodeHealth health) {

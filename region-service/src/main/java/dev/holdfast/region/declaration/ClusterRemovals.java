@@ -139,7 +139,7 @@ public final class ClusterRemovals {
                 .ifPresent(retention -> effects.add(
                         (retention.explicit() ? "changes backup.retention" : "resets backup.retention to its default")
                                 + ", which can delete backups that are kept now"));
-        return effects;
+        return List.copyOf(effects);
     }
 
     /**
@@ -179,7 +179,7 @@ public final class ClusterRemovals {
         }
         endpoints(settings).values().forEach(endpoint -> effects.add("removes " + endpoint));
         repositories(settings).forEach(repository -> effects.add(describeRemoval(repository)));
-        return effects;
+        return List.copyOf(effects);
     }
 
     private static Stream<BackupRepository> repositories(ClusterSpec settings) {

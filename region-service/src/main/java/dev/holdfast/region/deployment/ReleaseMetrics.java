@@ -88,7 +88,7 @@ public final class ReleaseMetrics {
                             !traffic.isEmpty() && Collections.disjoint(totals.servingGateways, silentGateways),
                             restarts.keySet()));
         });
-        return evidence;
+        return Collections.unmodifiableMap(evidence);
     }
 
     private record CounterKey(String gateway, NodeId node) {}

@@ -6,6 +6,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -103,7 +104,7 @@ final class TrafficSamples {
             CounterKey key = new CounterKey(counters.cluster(), counters.region());
             rates.put(key, rateBetween(counters, before.get(key), seconds));
         }
-        return rates;
+        return Collections.unmodifiableMap(rates);
     }
 
     private static ResponseRate rateBetween(Forwarded now, @Nullable Forwarded before, double seconds) {

@@ -57,7 +57,7 @@ public final class AppliedConditions {
             }
         }
         ObjectsState.conditionOf(view, cluster).ifPresent(conditions::add);
-        return conditions;
+        return List.copyOf(conditions);
     }
 
     /** A node that has failed its checks is not awaited, because the declaration may be meant to precede it. */

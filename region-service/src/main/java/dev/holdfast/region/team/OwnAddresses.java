@@ -129,7 +129,7 @@ public final class OwnAddresses {
                         || NetworkInterface.getByInetAddress(address) != null;
                 addresses.add(isLocal ? InetAddress.getLoopbackAddress() : address);
             }
-            return addresses;
+            return Collections.unmodifiableSet(addresses);
         } catch (UnknownHostException notYetCreated) {
             return Set.of();
         } catch (SocketException e) {

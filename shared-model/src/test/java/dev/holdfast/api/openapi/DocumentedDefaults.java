@@ -46,7 +46,7 @@ final class DocumentedDefaults {
                 }
             }
         });
-        return errors;
+        return List.copyOf(errors);
     }
 
     private static JsonNode normalize(Class<?> type, JsonNode fields) {

@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -52,7 +53,7 @@ class ConsoleLoginIT {
             route.fulfill(new Route.FulfillOptions().setStatus(302).setHeaders(Map.of("Location", location)));
         });
         page.route("**/provider/token", route -> {
-            tokenRequests.add(parse(route.request().postData()));
+            tokenRequests.add(parse(requireNonNull(route.request().postData())));
             // The first token is due for renewal at once, and the API does not accept it.
             respond(
                     route,

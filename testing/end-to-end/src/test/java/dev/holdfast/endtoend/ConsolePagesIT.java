@@ -331,7 +331,7 @@ class ConsolePagesIT {
         assertThat(tab.connection()).hasText("Outdated");
         assertThat(tab.main()).containsText("so nothing fails over");
         assertThat(tab.card("Summary")).containsText("Unknown");
-        assertThat(healthyNode).not().hasCSS("fill", healthyColor.toString());
+        assertThat(healthyNode).not().hasCSS("fill", String.valueOf(healthyColor));
     }
 
     @Test

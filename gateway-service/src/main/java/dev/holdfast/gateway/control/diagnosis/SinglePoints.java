@@ -62,7 +62,7 @@ final class SinglePoints {
                     "Single point of failure, unless its provider fails it over: nothing fails over while it is down.",
                     "Use a highly available store, or a managed PostgreSQL with a synchronous standby."));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private static Set<String> machinesOf(Service service, Reports reports) {

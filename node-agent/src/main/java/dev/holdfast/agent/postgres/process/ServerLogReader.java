@@ -94,7 +94,7 @@ public final class ServerLogReader {
         files.sort(Comparator.comparing(LogFile::modified)
                 .thenComparing(LogFile::path)
                 .reversed());
-        return files;
+        return List.copyOf(files);
     }
 
     private boolean isCollectorFile(Path file) {

@@ -305,7 +305,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         }
         checkDeadline();
         table.write(jdbc, rows, cipher, true);
-        return next;
+        return List.copyOf(next);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -420,7 +421,7 @@ public final class KubernetesDeployer implements AutoCloseable {
         surviving.retainAll(nonTerminatingPods(target, pods).stream()
                 .map(pod -> KubernetesLabels.nodeIdForPod(pod.getMetadata().getName()))
                 .collect(Collectors.toSet()));
-        return surviving;
+        return Collections.unmodifiableSet(surviving);
     }
 
     private static boolean isSettled(Deployment deployment, int replicas) {

@@ -83,7 +83,7 @@ final class IntegrityCheck {
         if (unchecked.size() > MAX_PROBLEMS) {
             skipped.add((unchecked.size() - MAX_PROBLEMS) + " more objects could not be checked.");
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     /** Returns whether a table is corrupt. Unlike an index, it cannot be rebuilt after a restore. */

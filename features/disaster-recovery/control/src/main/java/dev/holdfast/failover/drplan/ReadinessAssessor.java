@@ -87,7 +87,7 @@ public record ReadinessAssessor(
                         CheckType.CAPACITY,
                         () -> regionService.call(api -> api.regionStatus(control.region())),
                         rules::capacity)));
-        return checks;
+        return List.copyOf(checks);
     }
 
     private <E> Check judge(
