@@ -190,6 +190,8 @@ class StoreReconcilerTest {
         clusters.agent(A).crash();
 
         runUntil(() -> first.reconciler.status().observation().verdictOn(A) == HealthStatus.UNHEALTHY, first);
+        // A replica that is leaving the next step to another notices the outage only at its next periodic read.
+        runUntil(() -> first.reconciler.status().consensusError().isPresent(), first);
         first.controller.runOnce();
 
         assertThat(clusters.agent(B).commands()).isEqualTo(before);
