@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -324,14 +325,14 @@ class ConsolePagesIT {
     @Tag("system")
     void doesNotLookHealthyWithoutTheStore() throws IOException {
         Locator healthyNode = tab.link("pg-1, primary, serving").locator("rect");
-        Object healthyColor = healthyNode.evaluate("box => getComputedStyle(box).fill");
+        Object healthyColor = requireNonNull(healthyNode.evaluate("box => getComputedStyle(box).fill"));
 
         control.publishStatus(FakeStatus.DEFAULT.replace("\"storeReachable\": true", "\"storeReachable\": false"));
 
         assertThat(tab.connection()).hasText("Outdated");
         assertThat(tab.main()).containsText("so nothing fails over");
         assertThat(tab.card("Summary")).containsText("Unknown");
-        assertThat(healthyNode).not().hasCSS("fill", String.valueOf(healthyColor));
+        assertThat(healthyNode).not().hasCSS("fill", healthyColor.toString());
     }
 
     @Test
