@@ -54,7 +54,7 @@ class GrpcIT {
 
     private static final Metadata.Key<String> COST = Metadata.Key.of("x-cost", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Reactor Netty 1.3.9 does not allow this name in trailers. */
+    /** Reactor Netty 1.4.1 does not allow this name in trailers. */
     private static final Metadata.Key<String> RETRY_AFTER =
             Metadata.Key.of("retry-after", Metadata.ASCII_STRING_MARSHALLER);
 

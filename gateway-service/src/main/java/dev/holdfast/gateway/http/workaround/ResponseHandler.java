@@ -21,7 +21,7 @@ import reactor.netty.NettyPipeline;
  *
  * <ul>
  *   <li>Interim responses go to the listener. Reactor Netty 1.4.1 treats every 1xx except 100 as the final response.
- *   <li>Headers that arrive without content are followed by an empty chunk, because Spring 7.0 withholds the headers
+ *   <li>Headers that arrive without content are followed by an empty chunk, because Spring 7.1 withholds the headers
  *       until the first chunk.
  *   <li>A malformed body closes the connection, so that it counts as the node's failure. Reactor Netty
  *       reports it with whatever exception the parser threw.
