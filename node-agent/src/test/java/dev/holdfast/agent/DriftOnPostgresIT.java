@@ -370,10 +370,13 @@ class DriftOnPostgresIT {
         assertThat(standby.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
                 .isFalse();
 
+        // Otherwise the agent retries the comparison while the file is being rewritten.
+        standby.execute(2, 5, new CommandAction.Detach());
+
         // The last 200 bytes were not written.
         overwrite(file, 0, original);
         overwrite(file, end - 200, new byte[200]);
-        standby.execute(2, 5, primary.followAction());
+        standby.execute(2, 6, primary.followAction());
         primary.sql("SET synchronous_commit = remote_apply; INSERT INTO orders VALUES (1)");
         assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("102");
         assertThat(standby.report().exposure().drift()).isEmpty();
