@@ -149,7 +149,10 @@ class KeycloakLoginIT {
 
         Locator operation = page.locator("#operations-Status-getCaller");
         // Swagger UI 5.36 renders only the visible part of a list of 150 or more tags and operations.
-        page.waitForFunction("document.querySelector('#operations-Status-getCaller') ?? window.scrollBy(0, 100)");
+        await().pollInSameThread().until(() -> {
+            page.mouse().wheel(0, 50);
+            return operation.count() > 0;
+        });
         operation.locator("button.opblock-summary-control").click();
         operation.locator("button.try-out__btn").click();
         operation.locator("button.execute").click();
