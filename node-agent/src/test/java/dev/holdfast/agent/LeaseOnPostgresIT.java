@@ -109,6 +109,8 @@ class LeaseOnPostgresIT {
             Awaitility.await().atMost(TIMEOUT).until(() -> a.report().state() == PostgresState.FENCED);
 
             a.execute(1, 2, new CommandAction.Release());
+            // While the file exists, the watchdog kills the server at expiry.
+            assertThat(a.directory.resolve("agent/lease")).doesNotExist();
             assertThat(a.report().exposure().leaseRemaining()).isEmpty();
             a.execute(1, 2, new CommandAction.Resume());
 

@@ -20,7 +20,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,9 +145,11 @@ public final class CommandExecutor {
         }
     }
 
-    /** Calls the action while no command can change the record. */
-    public synchronized void withRecordLocked(Consumer<AgentRecord> action) {
-        action.accept(record);
+    /** Releases the primary lease unless the record requires one. No command can acquire a lease meanwhile. */
+    public synchronized void releaseUnneededLease() {
+        if (record.leasedIn().isEmpty()) {
+            handler.releaseLease();
+        }
     }
 
     /** Resumes or fails the command that was in progress when the previous agent process was killed. */
@@ -279,6 +280,8 @@ public final class CommandExecutor {
         try {
             save(next);
             record = next;
+            // Otherwise, the watchdog could kill a server that this command or the next one starts.
+            releaseUnneededLease();
         } catch (IOException e) {
             log.error("Rejected command {}, because the agent record cannot be written", command.fencingToken(), e);
             // A fast fence is planned, and is better abandoned: no command could start the server again.

@@ -35,6 +35,9 @@ public interface CommandHandler {
      */
     void fence() throws PostgresException, InterruptedException;
 
+    /** Releases the primary lease, if there is one. A failure is reported as a problem of the node. */
+    void releaseLease();
+
     /**
      * The result of a command.
      *

@@ -97,4 +97,9 @@ public final class FailureTrackingCommandHandler implements CommandHandler {
     public void fence() throws PostgresException, InterruptedException {
         delegate.fence();
     }
+
+    @Override
+    public void releaseLease() {
+        delegate.releaseLease();
+    }
 }

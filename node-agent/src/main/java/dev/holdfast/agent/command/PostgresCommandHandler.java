@@ -113,7 +113,8 @@ public final class PostgresCommandHandler implements CommandHandler {
                 yield resume(record, Optional.empty());
             }
             case CommandAction.Lease(var instance, var until) -> acquireLease(instance, until);
-            case CommandAction.Release _ -> releaseLease();
+            // The executor releases the lease after it has persisted that none is required.
+            case CommandAction.Release _ -> new Result("no lease is required", Optional.empty(), Optional.empty());
             case CommandAction.Fence(var mode) -> {
                 ActionResult result = switch (mode) {
                     case FAST -> engine.stepDown(record.leasedIn().map(_ -> lease.remainingTime()));
@@ -127,6 +128,15 @@ public final class PostgresCommandHandler implements CommandHandler {
     @Override
     public void fence() throws PostgresException, InterruptedException {
         engine.fence(true);
+    }
+
+    @Override
+    public void releaseLease() {
+        try {
+            lease.release();
+        } catch (IOException e) {
+            engine.problems().recordFailure("delete the unneeded lease", String.valueOf(e.getMessage()));
+        }
     }
 
     private static boolean cancelsPromotion(CommandAction action) {
@@ -191,11 +201,6 @@ public final class PostgresCommandHandler implements CommandHandler {
         } catch (IOException e) {
             throw new PostgresException("Cannot acquire the lease: " + e.getMessage(), e);
         }
-    }
-
-    /** The lease file is deleted later, when the record shows that no lease is required. */
-    private static Result releaseLease() {
-        return new Result("no lease is required", Optional.empty(), Optional.empty());
     }
 
     private boolean isRunningAs(PostgresRole role) throws PostgresException {

@@ -26,12 +26,13 @@ public final class LeaseEnforcer {
     public void enforce() {
         try {
             AgentRecord record = executor.record();
-            if (record.needsLease() && !lease.isValid()) {
+            // The record is read again, because a command may have released the lease in between.
+            if (record.needsLease() && !lease.isValid() && executor.record().needsLease()) {
                 killAndFence(record);
             } else if (record.leasedIn().isPresent()) {
                 lease.ensureWatchdog();
             } else {
-                executor.withRecordLocked(this::releaseUnlessLeased);
+                executor.releaseUnneededLease();
             }
         } catch (PostgresException | IOException e) {
             engine.problems().recordFailure("enforce the primary lease", String.valueOf(e.getMessage()));
@@ -46,16 +47,6 @@ public final class LeaseEnforcer {
         }
         if (record.fenced().isEmpty()) {
             executor.fenceSelf("the primary lease expired");
-        }
-    }
-
-    private void releaseUnlessLeased(AgentRecord record) {
-        if (record.leasedIn().isEmpty()) {
-            try {
-                lease.release();
-            } catch (IOException e) {
-                engine.problems().recordFailure("delete the unneeded lease", String.valueOf(e.getMessage()));
-            }
         }
     }
 }

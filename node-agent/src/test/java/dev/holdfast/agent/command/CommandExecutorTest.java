@@ -43,6 +43,8 @@ class CommandExecutorTest {
 
     private volatile boolean leaseFails;
 
+    private volatile boolean leaseHeld;
+
     private volatile Class<? extends CommandAction> blockingAction = CommandAction.Resume.class;
 
     /** Records the actions. Actions of the blocking type, by default Resume, block until they are canceled. */
@@ -58,6 +60,9 @@ class CommandExecutorTest {
             if (leaseFails && command.action() instanceof CommandAction.Lease) {
                 throw new PostgresException("cannot start the watchdog");
             }
+            if (command.action() instanceof CommandAction.Lease) {
+                leaseHeld = true;
+            }
             if (blockingAction.isInstance(command.action())) {
                 blocked.countDown();
                 new CountDownLatch(1).await();
@@ -68,6 +73,11 @@ class CommandExecutorTest {
         @Override
         public void fence() {
             executed.add("self");
+        }
+
+        @Override
+        public void releaseLease() {
+            leaseHeld = false;
         }
     };
 
@@ -222,6 +232,28 @@ class CommandExecutorTest {
     }
 
     @Test
+    void releasesLeaseBeforeReleaseIsDone() throws Exception {
+        CommandExecutor executor = leasedPrimary();
+
+        CommandResponse response = executor.submit(CommandDeciderTest.command(1, 3, new CommandAction.Release()));
+
+        assertThat(response.outcome()).isEqualTo(CommandOutcome.DONE);
+        assertThat(leaseHeld).isFalse();
+    }
+
+    @Test
+    void keepsLeaseIfReleaseCannotBePersisted() throws Exception {
+        CommandExecutor executor = leasedPrimary();
+        Files.createDirectories(directory.resolve("agent-record.json.new/in-the-way"));
+
+        assertThatThrownBy(() -> executor.submit(CommandDeciderTest.command(1, 3, new CommandAction.Release())))
+                .isInstanceOf(ProblemException.class);
+        executor.releaseUnneededLease();
+
+        assertThat(leaseHeld).isTrue();
+    }
+
+    @Test
     void doesNotResumeCommandThatCouldCreatePrimary() throws Exception {
         CommandExecutor killed = executor(Duration.ofMillis(1));
         killed.submit(CommandDeciderTest.command(1, 1, new CommandAction.Resume()));
@@ -242,6 +274,14 @@ class CommandExecutorTest {
         assertThatThrownBy(() -> new AgentRecordFile(directory, new ClusterId("orders"), new NodeId("db-2")).load())
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("db-1");
+    }
+
+    private CommandExecutor leasedPrimary() throws Exception {
+        CommandExecutor executor = executor(Duration.ofSeconds(10));
+        executor.submit(CommandDeciderTest.command(1, 1, new CommandAction.Create()));
+        executor.submit(CommandDeciderTest.command(1, 2, new CommandAction.Lease("agent", Duration.ofMinutes(1))));
+        assertThat(leaseHeld).isTrue();
+        return executor;
     }
 
     private CommandExecutor executor(Duration responseWait) throws IOException {

@@ -54,5 +54,8 @@ class FailureTrackingCommandHandlerTest {
 
         @Override
         public void fence() {}
+
+        @Override
+        public void releaseLease() {}
     }
 }
