@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.AgentRecordFile;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.command.PostgresCommandHandler;
+import dev.holdfast.agent.command.RoleAssignment;
 import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
@@ -116,6 +118,57 @@ class LeaseOnPostgresIT {
 
             a.awaitProbe("/primary", 200);
         }
+    }
+
+    /** The controller detaches a candidate that it has abandoned, and waits for its lease before it promotes another. */
+    @Test
+    void detachKeepsLeaseOfServerThatWasPromotedUnobserved() throws Exception {
+        try (AgentUnderTest a = agent("db-1");
+                AgentUnderTest b = agent("db-2")) {
+            requestPromotion(a, b);
+            assertThat(b.sql("SELECT pg_promote()")).isEqualTo("t");
+            ProcessHandle postmaster = ProcessHandle.of(b.postmaster()).orElseThrow();
+            b.execute(2, 4, lease(b, MEDIUM));
+
+            CommandResponse detached = b.api().execute(b.command(3, 5, new CommandAction.Detach()));
+
+            assertThat(detached.outcome()).isNotEqualTo(CommandOutcome.DONE);
+            Awaitility.await().atMost(TIMEOUT).until(() -> !postmaster.isAlive());
+        }
+    }
+
+    @Test
+    void candidateWhoseLeaseExpiredBeforePromotionIsDetachedAgain() throws Exception {
+        try (AgentUnderTest a = agent("db-1");
+                AgentUnderTest b = agent("db-2")) {
+            requestPromotion(a, b);
+            b.execute(2, 4, lease(b, SHORT));
+            Awaitility.await().atMost(TIMEOUT).until(() -> b.report().state() == PostgresState.FENCED);
+
+            b.execute(3, 5, new CommandAction.Detach());
+
+            assertThat(b.sql("SELECT pg_is_in_recovery()")).isEqualTo("t");
+            assertThat(b.report().exposure().leaseRemaining()).isEmpty();
+        }
+    }
+
+    /** Leaves the candidate as an agent does that is killed after it has accepted a promotion. */
+    private static void requestPromotion(AgentUnderTest primary, AgentUnderTest candidate) throws Exception {
+        primary.execute(1, 1, new CommandAction.Create());
+        candidate.execute(1, 2, primary.followAction());
+        candidate.execute(2, 3, new CommandAction.Detach());
+        AgentRecord record = candidate.bean(CommandExecutor.class).record();
+        candidate.stopAgent();
+        RoleAssignment promoting = new RoleAssignment(
+                PostgresRole.STANDBY,
+                Optional.empty(),
+                Optional.of(2L),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(SyncQuorum.NONE));
+        new AgentRecordFile(candidate.directory.resolve("agent"), record.cluster(), record.node())
+                .save(record.withAssignment(Optional.of(promoting)));
+        candidate.start();
     }
 
     @Test

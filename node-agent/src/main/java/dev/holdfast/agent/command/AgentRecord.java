@@ -39,7 +39,11 @@ public record AgentRecord(
     static final FencingToken INITIAL_TOKEN = new FencingToken(0, 0);
 
     /** The reason why a server must remain stopped. */
-    public record Fenced(@Identity long epoch, String reason) {}
+    public record Fenced(@Identity long epoch, String reason) {
+
+        /** The reason that is recorded after the server has been killed for lack of a valid lease. */
+        public static final String LEASE_EXPIRED = "the primary lease expired";
+    }
 
     /** An accepted command and its progress. */
     public record LastCommand(@Identity AgentCommand command, CommandResponse response) {}
@@ -107,6 +111,11 @@ public record AgentRecord(
     /** Returns whether the server needs a valid lease to run as the primary. */
     public boolean needsLease() {
         return leasedIn.isPresent() && (servesAsPrimary() || mayBePromoted());
+    }
+
+    /** Returns whether a promotion may have completed unobserved, and the lease has not stopped the server since. */
+    boolean mayRunPromoted() {
+        return mayBePromoted() && !fenced.map(Fenced::reason).equals(Optional.of(Fenced.LEASE_EXPIRED));
     }
 
     /** Returns whether the given field of the assignment equals the epoch. */

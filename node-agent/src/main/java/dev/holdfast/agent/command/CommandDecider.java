@@ -215,13 +215,14 @@ final class CommandDecider {
                         command,
                         record.servesAsPrimary() ? role : role.map(standby -> standby.withPendingPromotion(quorum)),
                         notFenced);
+            // Detach does not stop a server that turns out to be promoted, and the controller relies on its lease.
             case Detach _ ->
                 record.withAccepted(
                                 command,
                                 Optional.of(RoleAssignment.standby(
                                         Optional.empty(), role.flatMap(RoleAssignment::detachedIn), promotion)),
                                 notFenced)
-                        .withLeasedIn(Optional.empty());
+                        .withLeasedIn(record.mayRunPromoted() ? record.leasedIn() : Optional.empty());
             case Follow(var node, var address) ->
                 record.withAccepted(command, standbyOf(new Upstream(node, address), promotion), notFenced)
                         .withLeasedIn(Optional.empty());
@@ -253,8 +254,10 @@ final class CommandDecider {
                 record.withAssignment(RoleAssignment.primary(
                         Optional.of(quorum),
                         role.flatMap(RoleAssignment::primarySince).orElse(epoch)));
+            // The lease of a canceled promotion ends. Any other was acquired during the command, and remains.
             case Detach _ ->
-                record.withAssignment(RoleAssignment.standby(Optional.empty(), Optional.of(epoch), Optional.empty()));
+                record.withAssignment(RoleAssignment.standby(Optional.empty(), Optional.of(epoch), Optional.empty()))
+                        .withLeasedIn(record.mayBePromoted() ? Optional.empty() : record.leasedIn());
             case Prepare _ ->
                 role.map(standby -> record.withAssignment(standby.preparedIn(epoch)))
                         .orElse(record);

@@ -390,6 +390,7 @@ public final class CommandExecutor {
                         ? CommandDecider.recordAfterExecution(
                                 next, command, taskResult.result().runningRole())
                         : next);
+        releaseUnneededLease();
     }
 
     private TaskResult execute(AgentCommand command) throws PostgresException, InterruptedException {

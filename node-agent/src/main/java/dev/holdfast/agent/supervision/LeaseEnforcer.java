@@ -27,7 +27,7 @@ public final class LeaseEnforcer {
         try {
             AgentRecord record = executor.record();
             // The record is read again, because a command may have released the lease in between.
-            if (record.needsLease() && !lease.isValid() && executor.record().needsLease()) {
+            if (record.needsLease() && !lease.isValid() && record.equals(executor.record())) {
                 killAndFence(record);
             } else if (record.leasedIn().isPresent()) {
                 lease.ensureWatchdog();
@@ -46,7 +46,7 @@ public final class LeaseEnforcer {
             engine.localServer().kill();
         }
         if (record.fenced().isEmpty()) {
-            executor.fenceSelf("the primary lease expired");
+            executor.fenceSelf(AgentRecord.Fenced.LEASE_EXPIRED);
         }
     }
 }

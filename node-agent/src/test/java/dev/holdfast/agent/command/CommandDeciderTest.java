@@ -310,6 +310,35 @@ class CommandDeciderTest {
         }
     }
 
+    @Test
+    void candidateThatMayBePromotedKeepsLeaseUntilItIsDetachedOrStopped() {
+        AgentRecord detached = done(done(EMPTY, command(1, 1, FOLLOW)), command(2, 2, DETACH));
+        AgentRecord candidate = ((CommandDecision.Immediate) decide(detached, command(2, 3, LEASE))).next();
+        AgentRecord promoting = accepted(candidate, command(2, 4, PROMOTE));
+        AgentCommand detach = command(3, 5, DETACH);
+
+        assertThat(accepted(promoting, detach).needsLease()).isTrue();
+        assertThat(accepted(accepted(promoting, detach), command(3, 6, DETACH)).needsLease())
+                .isTrue();
+        assertThat(accepted(promoting.withFence("requested"), detach).needsLease())
+                .isTrue();
+        assertThat(done(promoting, detach).leasedIn()).isEmpty();
+        assertThat(accepted(promoting.withFence(AgentRecord.Fenced.LEASE_EXPIRED), detach)
+                        .leasedIn())
+                .isEmpty();
+    }
+
+    @Test
+    void repeatedDetachKeepsLeaseThatWasAcquiredMeanwhile() {
+        AgentCommand detach = command(2, 2, DETACH);
+        AgentRecord repeating = accepted(done(done(EMPTY, command(1, 1, FOLLOW)), detach), detach);
+        AgentRecord candidate = ((CommandDecision.Immediate) decide(repeating, command(2, 3, LEASE))).next();
+
+        assertThat(CommandDecider.recordAfterExecution(candidate, detach, Optional.of(PostgresRole.STANDBY))
+                        .leasedIn())
+                .contains(2L);
+    }
+
     static AgentCommand command(long epoch, long step, CommandAction action) {
         return new AgentCommand(CLUSTER, NODE, new FencingToken(epoch, step), action);
     }
