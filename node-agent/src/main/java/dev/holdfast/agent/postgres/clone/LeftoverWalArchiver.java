@@ -5,6 +5,7 @@ import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,8 +49,6 @@ public final class LeftoverWalArchiver {
     private static final int TIMELINE_DIGITS = 8;
 
     private static final Pattern WAL_FILE = Pattern.compile("[0-9A-F]{8}.*");
-
-    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("%([pfr%])");
 
@@ -312,12 +311,19 @@ public final class LeftoverWalArchiver {
                     .isPresent();
         }
 
-        /** Returns the segments of earlier timelines that PostgreSQL regards as archived, newest first. */
+        /**
+         * Returns the complete segments of ancestor timelines that PostgreSQL regards as archived, newest first. The
+         * segment in which a timeline ended is omitted: its former primary may archive a longer version, and the first
+         * segment of the next timeline has the same WAL.
+         */
         private List<String> receivedSegments() throws PostgresException {
             Path data = local.dataDirectory().path();
+            Optional<TimelineHistory> history = local.walDirectory().readHistory(timeline);
+            long segmentSize = local.observe().segmentSize();
             return filesWithStatus(data, DONE_SUFFIX).stream()
-                    .filter(file -> SEGMENT.matcher(file).matches())
-                    .filter(file -> WalDirectory.timelineOf(file) < timeline)
+                    .filter(file -> history.flatMap(known -> known.switchPoint(WalDirectory.timelineOf(file)))
+                            .filter(end -> WalDirectory.isSegmentBefore(file, end, segmentSize))
+                            .isPresent())
                     .filter(file -> !Files.notExists(walDirectory(data).resolve(file)))
                     .sorted(Comparator.comparing((String file) -> file.substring(TIMELINE_DIGITS))
                             .thenComparing(Comparator.naturalOrder())
@@ -327,7 +333,7 @@ public final class LeftoverWalArchiver {
 
         /**
          * Archives the segments whose upload was overtaken by a later one, and returns whether all were checked. Only the
-         * last timeline is checked, because the final segment of an earlier one is incomplete.
+         * last timeline is checked; an earlier one was checked after the promotion that ended it.
          */
         private boolean fillGaps(List<String> archives, List<String> newestFirst)
                 throws PostgresException, InterruptedException {

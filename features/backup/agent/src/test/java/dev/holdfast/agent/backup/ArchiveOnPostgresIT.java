@@ -126,6 +126,43 @@ class ArchiveOnPostgresIT {
         }
     }
 
+    /**
+     * A standby marks the incomplete last segment of a timeline as archived when it follows the next one (PostgreSQL 15
+     * and 18). The former primary may have completed that segment, and an archive accepts only one version.
+     */
+    @Test
+    void newPrimaryDoesNotArchiveIncompleteSegmentOfEarlierTimeline() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", tempDirectory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start();
+                AgentUnderTest c = withArchive("db-3", binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            c.execute(1, 1, a.followAction());
+            a.sql("CREATE TABLE first (id int)");
+            String complete = a.sql("SELECT pg_walfile_name(pg_switch_wal())");
+            a.sql("CREATE TABLE last (id int)");
+            String incomplete = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
+            for (AgentUnderTest standby : List.of(b, c)) {
+                Awaitility.await()
+                        .atMost(TIMEOUT)
+                        .until(() -> standby.sql("SELECT to_regclass('last') IS NOT NULL").equals("t"));
+            }
+            a.execute(1, 2, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
+            promote(b);
+            c.execute(2, 4, b.followAction());
+            assertThat(c.data().resolve("pg_wal/archive_status/" + incomplete + ".done")).exists();
+
+            c.execute(3, 5, new CommandAction.Detach());
+            c.execute(3, 6, new CommandAction.Promote(SyncQuorum.NONE));
+
+            awaitArchived(List.of(complete), c);
+            Awaitility.await()
+                    .during(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(archive.resolve(incomplete)).doesNotExist());
+        }
+    }
+
     @Test
     void formerPrimaryArchivesLeftoverWalAfterRejoin() throws Exception {
         Path binDir = TestPostgresBinaries.binDir();
