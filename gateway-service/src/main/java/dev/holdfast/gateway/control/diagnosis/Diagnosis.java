@@ -65,9 +65,10 @@ record Diagnosis(List<Finding> items) {
         return new Diagnosis(findings);
     }
 
-    /** Two clusters can have the same risk in the same words. */
+    /** Two clusters can have the same risk in the same words. The summary of a risk has its white space collapsed. */
     private static boolean states(Finding known, Finding finding, ClusterStatus cluster) {
-        return known.summary().contains(finding.summary())
+        return Stream.of(finding.summary(), finding.summary().replaceAll("\\s+", " "))
+                        .anyMatch(known.summary()::contains)
                 && (known.subject().equals(finding.subject()) || known.subject().equals("cluster " + cluster.id()));
     }
 
