@@ -146,12 +146,14 @@ class ArchiveOnPostgresIT {
             for (AgentUnderTest standby : List.of(b, c)) {
                 Awaitility.await()
                         .atMost(TIMEOUT)
-                        .until(() -> standby.sql("SELECT to_regclass('last') IS NOT NULL").equals("t"));
+                        .until(() -> standby.sql("SELECT to_regclass('last') IS NOT NULL")
+                                .equals("t"));
             }
             a.execute(1, 2, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
             promote(b);
             c.execute(2, 4, b.followAction());
-            assertThat(c.data().resolve("pg_wal/archive_status/" + incomplete + ".done")).exists();
+            assertThat(c.data().resolve("pg_wal/archive_status/" + incomplete + ".done"))
+                    .exists();
 
             c.execute(3, 5, new CommandAction.Detach());
             c.execute(3, 6, new CommandAction.Promote(SyncQuorum.NONE));
