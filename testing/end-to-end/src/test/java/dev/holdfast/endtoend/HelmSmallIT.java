@@ -160,6 +160,8 @@ class HelmSmallIT {
             writers.awaitRows(1, Installation.TIMEOUT);
             fault.execute();
             eventually().untilAsserted(installation::awaitHealthy);
+            // A resumed primary rejects applications until its standbys have all of its WAL.
+            writers.awaitRows(1, Installation.TIMEOUT);
             WriteTraffic.Result rows = writers.finish();
             System.out.println(name + ": " + rows);
             assertThat(rows.lost()).isEmpty();
