@@ -62,6 +62,15 @@ class WalAndFilesTest {
         assertThat(TimelineHistory.fileName(0x1A)).isEqualTo("0000001A.history");
     }
 
+    /** PostgreSQL records the target timeline as the parent even if recovery stopped before that timeline began. */
+    @Test
+    void leavesAnAncestorWhereTheEarliestLaterTimelineBegan() throws PostgresException {
+        TimelineHistory history = TimelineHistory.parse(4, "1 0/5000000\n2 0/3000100\n3 0/7000000\n");
+
+        assertThat(history.switchPoint(1)).contains(Lsn.parse("0/3000100"));
+        assertThat(history.switchPoint(3)).contains(Lsn.parse("0/7000000"));
+    }
+
     @Test
     void readsTimelineHistoryThatIsNotUtf8() throws Exception {
         Files.writeString(

@@ -53,12 +53,15 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
         return new TimelineHistory(timeline, forks);
     }
 
-    /** Returns the LSN at which this history forked from {@code other}, or empty if that is not an ancestor. */
+    /**
+     * Returns the LSN at which this history forked from {@code other}, or empty if that is not an ancestor. After a
+     * restore, a later timeline can begin before the recorded switch point.
+     */
     public Optional<Lsn> switchPoint(long other) {
         return forks.stream()
-                .filter(fork -> fork.timeline() == other)
+                .dropWhile(fork -> fork.timeline() != other)
                 .map(Fork::switchPoint)
-                .findFirst();
+                .min(Lsn::compareTo);
     }
 
     /** Returns the LSN up to which both have the same WAL, or empty if the timelines are equal or unrelated. */
