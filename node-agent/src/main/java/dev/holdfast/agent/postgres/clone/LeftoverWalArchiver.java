@@ -331,10 +331,7 @@ public final class LeftoverWalArchiver {
                     .toList();
         }
 
-        /**
-         * Archives the segments whose upload was overtaken by a later one, and returns whether all were checked. Only the
-         * last timeline is checked; an earlier one was checked after the promotion that ended it.
-         */
+        /** Archives the segments whose upload was overtaken by a later one, and returns whether all were checked. */
         private boolean fillGaps(List<String> archives, List<String> newestFirst)
                 throws PostgresException, InterruptedException {
             Path data = local.dataDirectory().path();
@@ -343,8 +340,7 @@ public final class LeftoverWalArchiver {
                     if (!local.isRunning() || failures >= MAX_FAILURES_PER_PASS) {
                         return false;
                     }
-                    if (WalDirectory.timelineOf(file) == WalDirectory.timelineOf(newestFirst.getFirst())
-                            && !isArchived(restoreCommand, data, file)) {
+                    if (!isArchived(restoreCommand, data, file)) {
                         archive(data, file);
                     }
                 }
