@@ -25,6 +25,16 @@ class ProblemRegistryTest {
         assertThat(problems.current()).isEmpty();
     }
 
+    /** A diagnosis lists a problem once only if its risk, which is one line, has the words of its condition. */
+    @Test
+    void reportsTheOutputOfAProgramAsOneLine() {
+        problems.recordFailure("archive WAL", "P00  ERROR: exists\n\tHINT: compare");
+
+        assertThat(problems.current())
+                .extracting(NodeProblem::description)
+                .containsExactly("cannot archive WAL: P00 ERROR: exists HINT: compare");
+    }
+
     @Test
     void expiresFailuresButNotFindings() {
         NodeProblem finding = new NodeProblem(NodeProblem.Type.MISCONFIGURED, "has a typo");

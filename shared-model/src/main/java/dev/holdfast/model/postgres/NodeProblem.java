@@ -7,14 +7,15 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
  * and fires the alert {@code NODE_PROBLEM}.
  *
  * @param type kind of problem
- * @param description what the agent found, as a phrase that follows the node ID. Contains no secret, and has at most
- *     1,000 characters.
+ * @param description what the agent found, as a phrase that follows the node ID. Contains no secret, and is one
+ *     line of at most 1,000 characters.
  */
 public record NodeProblem(Type type, String description) {
 
     private static final int MAX_LENGTH = 1000;
 
     public NodeProblem {
+        description = description.replaceAll("\\s+", " ");
         description = description.substring(0, Math.min(description.length(), MAX_LENGTH));
     }
 

@@ -65,10 +65,9 @@ record Diagnosis(List<Finding> items) {
         return new Diagnosis(findings);
     }
 
-    /** Two clusters can have the same risk in the same words. The summary of a risk has its white space collapsed. */
+    /** Two clusters can have the same risk in the same words. */
     private static boolean states(Finding known, Finding finding, ClusterStatus cluster) {
-        return Stream.of(finding.summary(), finding.summary().replaceAll("\\s+", " "))
-                        .anyMatch(known.summary()::contains)
+        return known.summary().contains(finding.summary())
                 && (known.subject().equals(finding.subject()) || known.subject().equals("cluster " + cluster.id()));
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.control.apiproxy.UpstreamService;
 import dev.holdfast.gateway.control.status.StatusView;
-import dev.holdfast.model.id.ClusterId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,16 +59,6 @@ class DiagnosisTest {
 
         assertThat(diagnose(true, cluster("a", warning) + "," + cluster("b", warning)))
                 .containsExactly("WARNING cluster a: paused", "WARNING cluster b: paused");
-    }
-
-    @Test
-    void listsANodeProblemOnceIfItQuotesTheOutputOfAProgram() {
-        reportRisks(risk("NODE_PROBLEM", "WARNING", "'cluster': 'db', 'node': 'db-1'", "Node db-1 failed: P00 ERROR"));
-        report(
-                Reports.readiness(new ClusterId("db")),
-                "{'conditions': [{'type': 'TASK_FAILING', 'node': 'db-1', 'reason': 'db-1 failed: P00  ERROR'}]}");
-
-        assertThat(diagnose(true, cluster("db", ""))).containsExactly("WARNING node db-1: Node db-1 failed: P00 ERROR");
     }
 
     @Test
