@@ -68,7 +68,10 @@ class HelmSmallIT {
                 .assertWorks(namespace.shell(), directory);
     }
 
-    /** The first Kubernetes node also runs the API server and the clients. */
+    /**
+     * The first Kubernetes node also runs the API server and the clients. A connection to the gateway on the lost node
+     * receives no reset, so the requests that detect the recovery open new connections.
+     */
     @Test
     @Order(3)
     void resumesAfterANodeIsCutOff() throws Throwable {
@@ -92,8 +95,7 @@ class HelmSmallIT {
                 try {
                     eventually().untilAsserted(() -> {
                         assertThat(database.primaryNode()).isNotEqualTo(primary);
-                        assertThat(Http.get(installation.gateway()).statusCode())
-                                .isEqualTo(200);
+                        shell.run("curl --fail --silent --max-time 5 " + installation.gateway());
                         installation.query("SELECT pg_current_xact_id()");
                     });
                 } finally {
