@@ -43,7 +43,7 @@ class AnsibleIT {
     private static final String ADDRESS = "10.77.0.10";
     private static final String FLOATING = "holdfast_address: " + ADDRESS + "\n";
     private static final String ONE_DATABASE = "holdfast_databases: {db: {port: 5432}}\n";
-    private static final String TWO_DATABASES = "holdfast_databases: {db: {port: 5432}, orders: {port: 5442}}\n";
+    private static final String COUNT_STANDBYS = "SELECT count(*) FROM pg_stat_replication";
 
     /** Twelve JVMs start on this machine's cores. */
     private static final Duration TIMEOUT = Duration.ofMinutes(12);
@@ -253,29 +253,48 @@ class AnsibleIT {
         assertNoRisk();
     }
 
+    /** The database is removed before a host is added, because twenty JVMs overload two cores. */
     @Test
     @Order(10)
+    void addsAndRemovesADatabase() throws Exception {
+        hosts.writeInventory(FLOATING + "holdfast_databases: {db: {port: 5432}, orders: {port: 5442}}\n");
+
+        assertThat(hosts.play("install")).contains("postgresql://orders@" + ADDRESS + ":5442");
+
+        assertThat(query("orders", 5442, COUNT_STANDBYS)).isEqualTo("2");
+
+        hosts.on("host-1", "holdfast delete cluster orders --confirm orders");
+        for (String host : hosts.names()) {
+            hosts.on(
+                    host,
+                    "systemctl disable --now holdfast-node-agent@orders; systemctl stop holdfast-postgresql@orders");
+        }
+        hosts.writeInventory(FLOATING + ONE_DATABASE);
+        hosts.play("install -e holdfast_forget=orders");
+
+        assertNoRisk();
+    }
+
+    @Test
+    @Order(11)
     void recoversFromTheRebootOfAllHosts() throws Throwable {
         underLoad("reboot", hosts::reboot);
         assertNoRisk();
     }
 
     @Test
-    @Order(11)
-    void addsADatabaseAndAHost() throws Throwable {
+    @Order(12)
+    void addsAHost() throws Exception {
         hosts.start("host-4", "10.77.0.14");
-        hosts.writeInventory(FLOATING + TWO_DATABASES);
+        hosts.writeInventory(FLOATING + ONE_DATABASE);
 
-        assertThat(hosts.play("install")).contains("postgresql://orders@" + ADDRESS + ":5442");
+        hosts.play("install");
 
-        assertThat(query("orders", 5442, "SELECT count(*) FROM pg_stat_replication"))
-                .isEqualTo("3");
-        assertThat(query("db", 5432, "SELECT count(*) FROM pg_stat_replication"))
-                .isEqualTo("3");
+        assertThat(query("db", 5432, COUNT_STANDBYS)).isEqualTo("3");
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void publishesTheHealthyGatewaysInDns() throws Exception {
         String secret = "YSBzZWNyZXQgb2Ygc29tZSBsZW5ndGggZm9yIHRlc3Rz";
         Files.writeString(directory.resolve("zone"), "@ 60 SOA ns admin 1 60 60 600 1\n@ NS ns\nns A 127.0.0.1\n");
@@ -289,7 +308,7 @@ class AnsibleIT {
                 """.formatted(directory, AnsibleHosts.ROUTER, secret));
         Process server = new ProcessBuilder("named", "-4", "-f", "-c", settings.toString()).start();
         try {
-            hosts.writeInventory(TWO_DATABASES + """
+            hosts.writeInventory(ONE_DATABASE + """
                     holdfast_name: holdfast.example.org
                     holdfast_dns: {server: %s, port: 5353, zone: example.org, key_name: holdfast, secret: %s}
                     """.formatted(AnsibleHosts.ROUTER, secret));
