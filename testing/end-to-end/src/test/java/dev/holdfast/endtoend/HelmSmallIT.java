@@ -31,6 +31,10 @@ class HelmSmallIT {
     private static final String OPTIONS = RELEASE + " -f helm/holdfast/values-small.yaml -f " + RESOURCES
             + "small.yaml --set tls.controlHosts={$NODE} --set tls.postgresHosts={$NODE} --wait --timeout 15m";
 
+    // Three Kubernetes nodes share this machine's cores.
+    private static final int REQUESTS_PER_SECOND = 10;
+    private static final Duration WRITE_INTERVAL = Duration.ofMillis(100);
+
     private TestNamespace namespace;
 
     @BeforeAll
@@ -127,7 +131,7 @@ class HelmSmallIT {
     @Order(6)
     void changesToSeparateServicesAndBack() throws Throwable {
         String separate = " --set failover.replicas=1,region.replicas=1";
-        Installation.in(namespace).underLoad("change the layout", () -> {
+        Installation.in(namespace).underLoad("change the layout", REQUESTS_PER_SECOND, WRITE_INTERVAL, () -> {
             upgrade(separate);
             upgrade(separate + ",compactControlPlane=false");
             assertThat(images()).contains("/health-service:").doesNotContain("/control-plane:");
@@ -141,7 +145,11 @@ class HelmSmallIT {
     @Order(7)
     void rotatesTheCertificatesAndReplacesEveryPod() throws Throwable {
         Installation.in(namespace)
-                .underLoad("upgrade", () -> upgrade(" --set tls.revision=2,pod.annotations.run=second"));
+                .underLoad(
+                        "upgrade",
+                        REQUESTS_PER_SECOND,
+                        WRITE_INTERVAL,
+                        () -> upgrade(" --set tls.revision=2,pod.annotations.run=second"));
 
         for (String pod : List.of("pg-db-0", "store-ha-0")) {
             assertThat(namespace.kubectl(
@@ -157,7 +165,7 @@ class HelmSmallIT {
         installation.awaitHealthy();
         eventually().untilAsserted(installation.database()::acknowledgeFailovers);
         var target = new WriteTraffic.Target(installation.listener(), Map.of(), installation.password());
-        try (WriteTraffic writers = new WriteTraffic(target, Duration.ofMillis(100))) {
+        try (WriteTraffic writers = new WriteTraffic(target, WRITE_INTERVAL)) {
             writers.start();
             writers.awaitRows(1, Installation.TIMEOUT);
             fault.execute();

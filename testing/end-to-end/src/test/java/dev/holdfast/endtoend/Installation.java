@@ -59,12 +59,17 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
 
     /** Runs the action under HTTP and SQL load, and asserts that no GET failed and no acknowledged row is lost. */
     void underLoad(String name, Executable action) throws Throwable {
+        underLoad(name, REQUESTS_PER_SECOND, WRITE_INTERVAL, action);
+    }
+
+    /** Runs the action under another load. The interval applies to each of the four writers. */
+    void underLoad(String name, int requestsPerSecond, Duration writeInterval, Executable action) throws Throwable {
         awaitHealthy();
         database().acknowledgeFailovers();
         long revision = control.latestRevision();
         try (WriteTraffic writers =
-                        new WriteTraffic(new WriteTraffic.Target(listener, Map.of(), password), WRITE_INTERVAL);
-                OpenLoopLoad load = OpenLoopLoad.start(gateway, REQUESTS_PER_SECOND)) {
+                        new WriteTraffic(new WriteTraffic.Target(listener, Map.of(), password), writeInterval);
+                OpenLoopLoad load = OpenLoopLoad.start(gateway, requestsPerSecond)) {
             writers.start();
             load.runFor(Duration.ofSeconds(2));
             action.execute();
