@@ -99,7 +99,8 @@ class HelmSmallIT {
                 try {
                     eventually().untilAsserted(() -> {
                         assertThat(database.primaryNode()).isNotEqualTo(primary);
-                        shell.run("curl --fail --silent --max-time 5 " + installation.gateway());
+                        assertThat(shell.run("curl -s -m 5 -o /dev/null -w '%{http_code}' " + installation.gateway()))
+                                .isEqualTo("200");
                         installation.query("SELECT pg_current_xact_id()");
                     });
                 } finally {
