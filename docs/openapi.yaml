@@ -15225,7 +15225,7 @@ components:
           description: "Kind of problem."
         description:
           type: "string"
-          description: "What the agent found, as a phrase that follows the node ID. Contains no secret, and has at most 1,000 characters."
+          description: "What the agent found, as a phrase that follows the node ID. Contains no secret, and is one line of at most 1,000 characters."
       description: "A current problem that a node's agent has detected."
     NodeSpec:
       type: "object"
