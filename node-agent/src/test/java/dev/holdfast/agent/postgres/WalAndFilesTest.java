@@ -69,6 +69,13 @@ class WalAndFilesTest {
 
         assertThat(history.switchPoint(1)).contains(Lsn.parse("0/3000100"));
         assertThat(history.switchPoint(3)).contains(Lsn.parse("0/7000000"));
+        assertThat(history.commonEnd(TimelineHistory.parse(1, ""))).contains(Lsn.parse("0/3000100"));
+
+        long segmentSize = 0x1000000;
+        assertThat(history.timelineOfSegment(0x2000000, segmentSize)).isEqualTo(1);
+        assertThat(history.timelineOfSegment(0x4000000, segmentSize)).isEqualTo(3);
+        assertThat(history.firstForeignSegments(Lsn.parse("0/2000000"), segmentSize))
+                .containsExactly("000000010000000000000003", "000000020000000000000003", "000000030000000000000007");
     }
 
     @Test

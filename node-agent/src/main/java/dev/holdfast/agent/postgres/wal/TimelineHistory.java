@@ -53,15 +53,27 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
         return new TimelineHistory(timeline, forks);
     }
 
-    /**
-     * Returns the LSN at which this history forked from {@code other}, or empty if that is not an ancestor. After a
-     * restore, a later timeline can begin before the recorded switch point.
-     */
+    /** Returns the LSN at which this history forked from {@code other}, or empty if that is not an ancestor. */
     public Optional<Lsn> switchPoint(long other) {
-        return forks.stream()
-                .dropWhile(fork -> fork.timeline() != other)
+        return effectiveForks().stream()
+                .filter(fork -> fork.timeline() == other)
                 .map(Fork::switchPoint)
-                .min(Lsn::compareTo);
+                .findFirst();
+    }
+
+    /**
+     * Returns the forks with switch points that never decrease. If a restore stops before its target timeline began,
+     * PostgreSQL still records that timeline as the parent, so the history leaves an ancestor before the recorded point.
+     */
+    private List<Fork> effectiveForks() {
+        List<Fork> effective = new ArrayList<>();
+        for (Fork fork : forks.reversed()) {
+            Lsn limit = effective.isEmpty()
+                    ? fork.switchPoint()
+                    : effective.getLast().switchPoint();
+            effective.add(limit.isBefore(fork.switchPoint()) ? new Fork(fork.timeline(), limit) : fork);
+        }
+        return effective.reversed();
     }
 
     /** Returns the LSN up to which both have the same WAL, or empty if the timelines are equal or unrelated. */
@@ -73,7 +85,7 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
         if (ancestorEnd.isPresent()) {
             return ancestorEnd;
         }
-        for (Fork fork : forks.reversed()) {
+        for (Fork fork : effectiveForks().reversed()) {
             Optional<Lsn> otherEnd = other.timeline == fork.timeline()
                     ? Optional.of(fork.switchPoint())
                     : other.switchPoint(fork.timeline());
@@ -89,7 +101,7 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
      * its parent's WAL.
      */
     public long timelineOfSegment(long position, long segmentSize) {
-        return forks.stream()
+        return effectiveForks().stream()
                 .filter(fork -> fork.switchPoint().value() / segmentSize > position / segmentSize)
                 .map(Fork::timeline)
                 .findFirst()
@@ -101,7 +113,7 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
      * history. That segment contains the switch point, and may continue with other WAL.
      */
     public List<String> firstForeignSegments(Lsn from, long segmentSize) {
-        return forks.stream()
+        return effectiveForks().stream()
                 .filter(fork -> !fork.switchPoint().isBefore(from))
                 .map(fork -> WalDirectory.segmentName(
                         fork.timeline(), fork.switchPoint().value(), segmentSize))
