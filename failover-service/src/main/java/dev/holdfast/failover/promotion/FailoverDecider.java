@@ -277,6 +277,7 @@ public final class FailoverDecider {
                         conditions
                                 .snapshot()
                                 .verification()
+                                .filter(_ -> conditions.hasVerificationResult(false))
                                 .map(FailoverSnapshot.WriteVerification::detail)
                                 .orElse("the test write on " + conditions.primary() + " did not succeed"));
             case FENCING -> new CandidateSelector(conditions).rejection().orElseThrow();

@@ -433,6 +433,18 @@ class FailoverDeciderTest {
     }
 
     @Test
+    void doesNotExplainFailedVerificationWithTheResultOfAnEarlierEpoch() {
+        FailoverScenario failoverScenario = FailoverScenario.verifying();
+        long earlier = failoverScenario.record.fencingToken().epoch() - 1;
+        failoverScenario.verification = Optional.of(new WriteVerification(earlier, true, "read back"));
+        failoverScenario.advanceClock(failoverScenario.policy.timing().verify());
+
+        assertThat(failoverScenario.decide().record().blocked())
+                .contains(new Rejection(
+                        Rejection.Code.VERIFICATION_FAILED, "the test write on " + B + " did not succeed"));
+    }
+
+    @Test
     void replacesUnverifiedPrimaryAsSoonAsItFails() {
         FailoverScenario failoverScenario = FailoverScenario.verifying();
         failoverScenario.reportFollowing(A, B, 2, 110);
