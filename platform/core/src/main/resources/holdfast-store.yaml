@@ -28,7 +28,7 @@ spring:
       data-source-properties:
         # Seconds, for each host.
         connectTimeout: "3"
-        # Seconds. Limits how long a frozen store goes unnoticed.
+        # Seconds. Limits how long a frozen store goes unnoticed. With TLS 1.3, the driver waits twice as long.
         socketTimeout: "10"
         tcpKeepAlive: "true"
         targetServerType: primary
