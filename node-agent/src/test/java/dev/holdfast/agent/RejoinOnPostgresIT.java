@@ -73,6 +73,27 @@ class RejoinOnPostgresIT extends RejoinTestBase {
         assertThat(a.sql(ROWS + " WHERE name = 'after-checkpoint'")).isEqualTo("1");
     }
 
+    /** {@code pg_rewind} takes the first recorded switch point as the fork, and then reports that it has nothing to do. */
+    @Test
+    void clonesFormerPrimaryIfRecoveryStoppedBeforeItsTargetTimelineBegan() throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        awaitReplay(b, a);
+        epoch++;
+        run(b, new CommandAction.Detach());
+        prepare(a, "abandoned");
+        a.sql("COMMIT PREPARED 'abandoned'");
+        run(a, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+        Files.writeString(b.data().resolve("pg_wal/00000002.history"), "1\t1/0\tno recovery target specified\n");
+        run(b, new CommandAction.Restart("target"));
+        run(b, new CommandAction.Promote(SyncQuorum.NONE));
+        assertThat(b.data().resolve("pg_wal/00000003.history")).content().contains("1\t1/0", "2\t0/");
+
+        assertThat(run(a, b.followAction()).detail()).startsWith("cloned");
+
+        assertThat(a.sql(ROWS + " WHERE name = 'abandoned'")).isEqualTo("0");
+    }
+
     /** A checkpoint writes the state files before it updates pg_control. */
     @Test
     void primaryKeepsPreparedTransactionAfterCrashDuringCheckpoint() throws Throwable {

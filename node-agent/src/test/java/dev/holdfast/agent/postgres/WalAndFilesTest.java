@@ -70,6 +70,10 @@ class WalAndFilesTest {
         assertThat(history.switchPoint(1)).contains(Lsn.parse("0/3000100"));
         assertThat(history.switchPoint(3)).contains(Lsn.parse("0/7000000"));
         assertThat(history.commonEnd(TimelineHistory.parse(1, ""))).contains(Lsn.parse("0/3000100"));
+        assertThat(history.misstatesCommonEnd(TimelineHistory.parse(1, ""))).isTrue();
+        assertThat(TimelineHistory.parse(1, "").misstatesCommonEnd(history)).isTrue();
+        assertThat(history.misstatesCommonEnd(TimelineHistory.parse(3, "1 0/5000000\n2 0/3000100\n")))
+                .isFalse();
 
         long segmentSize = 0x1000000;
         assertThat(history.timelineOfSegment(0x2000000, segmentSize)).isEqualTo(1);

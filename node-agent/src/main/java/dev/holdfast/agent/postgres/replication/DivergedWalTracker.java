@@ -102,15 +102,31 @@ public final class DivergedWalTracker {
      * to be replaced.
      */
     private Optional<Lsn> findFork(PostgresClient source, ServerObservation primary) throws PostgresException {
-        Optional<Long> localTimeline = local.walDirectory().newestTimeline();
-        if (localTimeline.isEmpty()) {
-            return Optional.empty();
+        Optional<TimelineHistory> own = localHistory();
+        return own.isEmpty() ? Optional.empty() : own.get().commonEnd(upstreamHistory(source, primary));
+    }
+
+    /**
+     * Returns whether {@code pg_rewind} may keep diverged changes. It relies on the recorded switch points, which can
+     * be too late after a restore (PostgreSQL 18.6).
+     */
+    boolean mayMisleadRewind(PostgresClient source, ServerObservation primary) {
+        try {
+            Optional<TimelineHistory> own = localHistory();
+            return own.isPresent() && own.get().misstatesCommonEnd(upstreamHistory(source, primary));
+        } catch (PostgresException e) {
+            log.warn("Cannot compare this server's timeline history with the upstream's: {}", e.getMessage());
+            return true;
         }
-        TimelineHistory upstreamHistory =
-                source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
-        return local.walDirectory()
-                .readHistory(localTimeline.get())
-                .flatMap(localHistory -> localHistory.commonEnd(upstreamHistory));
+    }
+
+    private Optional<TimelineHistory> localHistory() throws PostgresException {
+        Optional<Long> timeline = local.walDirectory().newestTimeline();
+        return timeline.isEmpty() ? Optional.empty() : local.walDirectory().readHistory(timeline.get());
+    }
+
+    private TimelineHistory upstreamHistory(PostgresClient source, ServerObservation primary) throws PostgresException {
+        return source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
     }
 
     /** Adds the location of the retained data and the rejoin method to the last measurement. */

@@ -335,7 +335,9 @@ public final class StandbySetup {
         Optional<DivergedWal.Extent> diverged = divergedWal.measure(source, primary, token);
         Optional<FencingToken> clonedBy = local.clonedBy();
         Optional<String> failure;
-        if (diverged.isPresent() && inPlace.isSafe(source, diverged.get().from())) {
+        if (divergedWal.mayMisleadRewind(source, primary)) {
+            failure = Optional.of("the timeline history does not show pg_rewind where its WAL diverged");
+        } else if (diverged.isPresent() && inPlace.isSafe(source, diverged.get().from())) {
             Path saved = inPlace.saveDivergedWal(diverged.get(), primary.segmentSize(), clock.instant());
             failure = inPlace.rewind(upstream, source, saved);
             if (failure.isEmpty()) {

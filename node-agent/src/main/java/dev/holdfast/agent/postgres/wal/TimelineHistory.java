@@ -96,6 +96,18 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
         return Optional.empty();
     }
 
+    /** Returns whether either history records a later switch point for the LSN at which the two forked. */
+    public boolean misstatesCommonEnd(TimelineHistory other) {
+        return commonEnd(other)
+                .filter(end -> misstates(end) || other.misstates(end))
+                .isPresent();
+    }
+
+    private boolean misstates(Lsn switchPoint) {
+        return effectiveForks().stream()
+                .anyMatch(fork -> fork.switchPoint().equals(switchPoint) && !forks.contains(fork));
+    }
+
     /**
      * Returns the timeline whose segment file holds the position. The first segment of a timeline starts with a copy of
      * its parent's WAL.
