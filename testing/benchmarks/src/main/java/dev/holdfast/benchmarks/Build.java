@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The packaged programs of one commit.
@@ -16,6 +17,17 @@ public record Build(Path home) {
 
     /** The control services, in startup order. */
     public static final List<String> SERVICES = List.of(Services.REGION, Services.HEALTH, Services.FAILOVER);
+
+    /** The quickstart does not start unless all of these are built. Version 0.1.0 has no control plane module. */
+    private static final List<String> QUICKSTART_MODULES = List.of(
+            Services.CONTROL_PLANE,
+            Services.REGION,
+            Services.HEALTH,
+            Services.FAILOVER,
+            Services.GATEWAY,
+            Services.AGENT,
+            Services.LAUNCHER,
+            "cli");
 
     public static Build current() {
         return new Build(Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath());
@@ -30,17 +42,10 @@ public record Build(Path home) {
             String repository = current().home().toString();
             run(home, "git", "-C", repository, "archive", "-o", home + "/source.tar", commit);
             run(home, "tar", "-xf", "source.tar");
-            run(
-                    home,
-                    "./mvnw",
-                    "-B",
-                    "-q",
-                    "-Dquick",
-                    "-DskipTests",
-                    "-pl",
-                    String.join(",", String.join(",", SERVICES), Services.GATEWAY, Services.AGENT, Services.LAUNCHER),
-                    "-am",
-                    "package");
+            String modules = QUICKSTART_MODULES.stream()
+                    .filter(module -> Files.isDirectory(home.resolve(module)))
+                    .collect(Collectors.joining(","));
+            run(home, "./mvnw", "-B", "-q", "-Dmaven.test.skip=true", "-pl", modules, "-am", "package");
             Files.createFile(marker);
         }
         return new Build(home);
