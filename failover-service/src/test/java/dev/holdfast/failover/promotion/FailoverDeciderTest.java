@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FailoverDeciderTest {
 
@@ -112,6 +114,22 @@ class FailoverDeciderTest {
         FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.FENCING);
         assertThat(code(decision.blockedReason())).contains(Rejection.Code.FORKED_TIMELINE);
+    }
+
+    /** Timeline 3 was created by a lagging standby, so the WAL of timeline 1 after LSN 50 was abandoned. */
+    @ParameterizedTest
+    @CsvSource({"1, 100", "1, 60", "2, 110"})
+    void prefersAcknowledgedWritesToWalThatAnEarlierFailoverAbandoned(int timeline, long flushed) {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        List<TimelineStart> history = List.of(
+                new TimelineStart(1, Lsn.ZERO), new TimelineStart(2, new Lsn(100)), new TimelineStart(3, new Lsn(50)));
+        failoverScenario.record = failoverScenario.record.with(
+                failoverScenario.record.primaryState().withHistory(history));
+        failoverScenario.failPrimary().decide();
+        failoverScenario.reportDetached(B, timeline, flushed);
+        failoverScenario.reportDetached(C, 3, 55);
+
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(C);
     }
 
     @Test

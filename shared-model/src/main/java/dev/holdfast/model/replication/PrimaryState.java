@@ -18,7 +18,8 @@ import java.util.Set;
  *
  * @param primary the only node that may be primary in this epoch
  * @param confirmed whether the node has been observed as primary since it was designated
- * @param history every accepted timeline with its start LSN, oldest first
+ * @param history every accepted timeline with its start LSN, oldest first. The LSNs decrease where a standby was
+ *     promoted before it had reached the previous timeline, which abandons all WAL after its own start
  * @param previousHighestTimeline the highest timeline that any previous primary may have created, whether observed or not
  * @param highestTimeline the highest such timeline including this primary
  * @param guaranteed the quorum that is guaranteed to have every acknowledged write; weakened before PostgreSQL is
@@ -90,16 +91,10 @@ public record PrimaryState(
 
     /** Returns whether the position is on the accepted history, that is, the node may lag but has not diverged. */
     public boolean isOnHistory(WalPosition position) {
-        for (int index = 0; index < history.size(); index++) {
-            if (history.get(index).timeline() == position.timeline()) {
-                boolean afterStart =
-                        !position.flushed().isBefore(history.get(index).at());
-                boolean beforeEnd = index + 1 == history.size()
-                        || position.flushed().compareTo(history.get(index + 1).at()) <= 0;
-                return afterStart && beforeEnd;
-            }
-        }
-        return false;
+        Lsn flushed = position.flushed();
+        return history.stream()
+                        .anyMatch(start -> start.timeline() == position.timeline() && !flushed.isBefore(start.at()))
+                && lastCommonLsn(position).equals(flushed);
     }
 
     /**
@@ -131,13 +126,13 @@ public record PrimaryState(
      * is unknown.
      */
     public Lsn lastCommonLsn(WalPosition position) {
-        for (int index = 0; index + 1 < history.size(); index++) {
-            Lsn end = history.get(index + 1).at();
-            if (history.get(index).timeline() == position.timeline() && end.isBefore(position.flushed())) {
-                return end;
-            }
-        }
-        return position.flushed();
+        return history.stream()
+                .dropWhile(start -> start.timeline() != position.timeline())
+                .skip(1)
+                .map(TimelineStart::at)
+                .filter(end -> end.isBefore(position.flushed()))
+                .min(Lsn::compareTo)
+                .orElse(position.flushed());
     }
 
     /**
