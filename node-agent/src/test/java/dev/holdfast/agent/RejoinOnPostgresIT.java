@@ -94,6 +94,35 @@ class RejoinOnPostgresIT extends RejoinTestBase {
         assertThat(a.sql(ROWS + " WHERE name = 'abandoned'")).isEqualTo("0");
     }
 
+    /** A WAL sender serves an ancestor timeline up to the recorded switch point, although it lacks that WAL. */
+    @ParameterizedTest
+    @ValueSource(ints = {0x1000, 0x4000000})
+    void laggingStandbyRejoinsIfRecoveryStoppedBeforeItsTargetTimelineBegan(int missingBytes) throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        AgentUnderTest c = join(agent("db-3"), a);
+        awaitReplay(c, a);
+        epoch++;
+        run(c, new CommandAction.Detach());
+        prepare(a, "missed");
+        a.sql("COMMIT PREPARED 'missed'");
+        awaitReplay(b, a);
+        run(b, new CommandAction.Detach());
+        String switchPoint = a.sql("SELECT pg_current_wal_lsn() + " + missingBytes);
+        run(a, CRASH);
+        Files.writeString(b.data().resolve("pg_wal/00000002.history"), "1\t" + switchPoint + "\tno reason\n");
+        run(b, new CommandAction.Restart("target"));
+        run(b, new CommandAction.Promote(SyncQuorum.NONE));
+        assertThat(b.data().resolve("pg_wal/00000003.history")).content().contains("1\t" + switchPoint);
+
+        assertThat(run(c, b.followAction()).detail()).startsWith("cloned");
+
+        prepare(b, "later");
+        b.sql("COMMIT PREPARED 'later'");
+        awaitReplay(c, b);
+        assertThat(c.sql(ROWS + " WHERE name IN ('missed', 'later')")).isEqualTo("2");
+    }
+
     /** A checkpoint writes the state files before it updates pg_control. */
     @Test
     void primaryKeepsPreparedTransactionAfterCrashDuringCheckpoint() throws Throwable {

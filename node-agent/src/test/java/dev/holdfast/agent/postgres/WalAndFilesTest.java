@@ -75,6 +75,11 @@ class WalAndFilesTest {
         assertThat(history.misstatesCommonEnd(TimelineHistory.parse(3, "1 0/5000000\n2 0/3000100\n")))
                 .isFalse();
 
+        assertThat(history.canStreamFrom(Lsn.parse("0/30000FF"))).isFalse();
+        assertThat(history.canStreamFrom(Lsn.parse("0/3000100"))).isTrue();
+        assertThat(TimelineHistory.parse(3, "1 0/3000100\n2 0/3000100\n").canStreamFrom(Lsn.ZERO))
+                .isTrue();
+
         long segmentSize = 0x1000000;
         assertThat(history.timelineOfSegment(0x2000000, segmentSize)).isEqualTo(1);
         assertThat(history.timelineOfSegment(0x4000000, segmentSize)).isEqualTo(3);

@@ -145,6 +145,10 @@ public final class StandbySetup {
             return cloneInstead(
                     upstream, source, token, "its WAL differs from the upstream's before their timelines fork");
         }
+        if (result == WalComparison.Result.UNSTREAMABLE) {
+            log.warn("Cloning {}, because its timeline history records a switch point that it never reached", upstream);
+            return reinitialize(upstream, token);
+        }
         if (result == WalComparison.Result.PREFIX) {
             local.configuration().apply(local.configuration().standbySettings(Optional.of(upstream)), false);
             boolean restored = new CatchUp(local, fetcher, upstream, source).await();

@@ -25,6 +25,8 @@ record WalComparison(LocalServer local) {
     enum Result {
         /** The node can stream from its current position. */
         PREFIX,
+        /** The upstream has all WAL of the node, but {@linkplain TimelineHistory#canStreamFrom cannot stream} the rest. */
+        UNSTREAMABLE,
         /** The node has WAL beyond the point at which the upstream's timeline forked, and can be rewound. */
         DIVERGED,
         /** The node has WAL that the upstream lacks, and the timeline history does not show where that begins. */
@@ -67,7 +69,10 @@ record WalComparison(LocalServer local) {
                 return Result.CONFLICTING;
             }
         }
-        return isPrefix ? Result.PREFIX : Result.DIVERGED;
+        if (!isPrefix) {
+            return Result.DIVERGED;
+        }
+        return history.canStreamFrom(own.end()) ? Result.PREFIX : Result.UNSTREAMABLE;
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The ancestors of a timeline, oldest first, with their switch points. */
 public record TimelineHistory(long timeline, List<Fork> forks) {
@@ -103,9 +104,21 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
                 .isPresent();
     }
 
+    /**
+     * Returns whether a standby at this position can stream the rest of this history. A WAL sender serves an ancestor up to
+     * the recorded switch point, and takes the segment of that point from the recorded successor (PostgreSQL 18.6).
+     */
+    public boolean canStreamFrom(Lsn position) {
+        return misstatedSwitchPoints().noneMatch(position::isBefore);
+    }
+
     private boolean misstates(Lsn switchPoint) {
-        return effectiveForks().stream()
-                .anyMatch(fork -> fork.switchPoint().equals(switchPoint) && !forks.contains(fork));
+        return misstatedSwitchPoints().anyMatch(switchPoint::equals);
+    }
+
+    /** Returns the effective switch points for which a later one is recorded. */
+    private Stream<Lsn> misstatedSwitchPoints() {
+        return effectiveForks().stream().filter(fork -> !forks.contains(fork)).map(Fork::switchPoint);
     }
 
     /**
