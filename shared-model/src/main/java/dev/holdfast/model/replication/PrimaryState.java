@@ -146,7 +146,10 @@ public record PrimaryState(
             next.removeIf(start -> start.timeline() >= position.timeline());
             next.add(new TimelineStart(position.timeline(), forkedAt));
         }
-        return with().confirmed(true).history(next).build();
+        return with().confirmed(true)
+                .history(next)
+                .highestTimeline(Math.max(highestTimeline, position.timeline()))
+                .build();
     }
 
     public PrimaryState designatePrimary(

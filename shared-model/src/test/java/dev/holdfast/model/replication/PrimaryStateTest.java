@@ -48,6 +48,17 @@ class PrimaryStateTest {
         }
     }
 
+    /** A standby skips the ID of a timeline whose history file it has. */
+    @Test
+    void recordsATimelineIdThatIsHigherThanExpected() {
+        PrimaryState state = PrimaryRecord.initial(new NodeId("a"), 2, SyncQuorum.NONE, Instant.EPOCH)
+                .primaryState()
+                .designatePrimary(new NodeId("b"), new WalPosition(1, new Lsn(50)), SyncQuorum.NONE, SyncQuorum.NONE, 2)
+                .confirmed(new WalPosition(3, new Lsn(60)), new Lsn(50));
+
+        assertThat(state.highestTimeline()).isEqualTo(3);
+    }
+
     private static int commonLength(List<Integer> first, List<Integer> second) {
         int length = 0;
         while (length < Math.min(first.size(), second.size())
