@@ -8,6 +8,7 @@ import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ServerRole;
 import dev.holdfast.model.replication.ServerState;
@@ -48,6 +49,10 @@ final class FailoverInvariants {
     boolean guaranteeVoided;
 
     private final Map<Long, List<AcknowledgedWrite>> lostIn = new HashMap<>();
+
+    /** Rows that a primary inherited, and that its successor in async durability lacks. */
+    private final Set<Row> abandoned = new HashSet<>();
+
     final Set<String> reportedLosses = new HashSet<>();
     final Set<String> transitions = new HashSet<>();
 
@@ -56,6 +61,11 @@ final class FailoverInvariants {
     }
 
     void onAcknowledged(SimulatedNode node, Row row, int end) {
+        // A thawed primary can acknowledge a row that its quorum confirmed, after an async failover has lost that row.
+        if (abandoned.contains(row)) {
+            lostWrites++;
+            return;
+        }
         boolean isOld = node.generation < latestGeneration;
         // A late acknowledgment is valid if standbys confirmed the row before they were detached, because the new
         // primary then has the row.
@@ -106,6 +116,7 @@ final class FailoverInvariants {
             if (before.primaryState().reliesOnLease()
                     || (guaranteeVoided && !after.possibleDataLosses().isEmpty())) {
                 recordLostWrites(candidate, after.fencingToken().epoch());
+                recordAbandonedRows(before.primaryState(), candidate);
             }
             requireEveryAcknowledgedWrite(candidate, "is about to be promoted");
         }
@@ -183,6 +194,16 @@ final class FailoverInvariants {
         acknowledged.removeAll(lost);
         lostWrites += lost.size();
         lostIn.put(epoch, lost);
+    }
+
+    private void recordAbandonedRows(PrimaryState former, SimulatedNode candidate) {
+        List<Row> wal = world.node(former.primary()).wal;
+        for (int end = 1; end <= wal.size(); end++) {
+            Row row = wal.get(end - 1);
+            if (row.timeline < former.timeline() && !candidate.hasRow(row, end)) {
+                abandoned.add(row);
+            }
+        }
     }
 
     /** Checks that each data loss is reported once and is not understated. */

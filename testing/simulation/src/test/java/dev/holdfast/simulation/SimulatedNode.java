@@ -68,6 +68,11 @@ final class SimulatedNode {
     private int flushed;
     private int timeline = 1;
     private List<TimelineStart> history = List.of(new TimelineStart(1, Lsn.ZERO));
+
+    /** The history file of a timeline that this standby has not reached yet; empty if there is none. */
+    private List<TimelineStart> targetHistory = List.of();
+
+    private long reachesTargetAt;
     ServerRole role = ServerRole.STANDBY;
     private @Nullable SimulatedNode upstream;
     private boolean detached;
@@ -387,8 +392,7 @@ final class SimulatedNode {
             wal.clear();
             wal.addAll(data.wal());
             flushed = wal.size();
-            history = data.history();
-            timeline = history.getLast().timeline();
+            setHistory(data.history());
             role = ServerRole.PRIMARY;
             upstream = null;
             detached = false;
@@ -487,11 +491,10 @@ final class SimulatedNode {
             detached = false;
             role = ServerRole.PRIMARY;
             flushed = wal.size();
-            int next = timeline + 1;
-            List<TimelineStart> starts = new ArrayList<>(history);
-            starts.add(new TimelineStart(next, new Lsn(wal.size())));
-            history = List.copyOf(starts);
-            timeline = next;
+            // PostgreSQL continues the history of its target timeline, even if it has not reached that timeline.
+            List<TimelineStart> starts = new ArrayList<>(targetHistory.isEmpty() ? history : targetHistory);
+            starts.add(new TimelineStart(starts.getLast().timeline() + 1, new Lsn(wal.size())));
+            setHistory(starts);
             configuredQuorum = command.syncQuorum();
             commit.start(configuredQuorum, wal.size());
             acceptsClients = true;
@@ -587,8 +590,7 @@ final class SimulatedNode {
                 wal.clear();
                 wal.addAll(source.wal);
                 flushed = wal.size();
-                timeline = source.timeline;
-                history = source.history;
+                setHistory(source.history);
             }
         }
         if (reclone) {
@@ -614,15 +616,13 @@ final class SimulatedNode {
     }
 
     private boolean isOnHistoryOf(SimulatedNode source) {
-        for (int index = 0; index < source.history.size(); index++) {
-            if (source.history.get(index).timeline() == timeline) {
-                long end = index + 1 == source.history.size()
-                        ? source.flushed
-                        : source.history.get(index + 1).at().value();
-                return flushed <= end;
-            }
-        }
-        return false;
+        return source.isOnHistory(timeline, flushed) && (timeline != source.timeline || flushed <= source.flushed);
+    }
+
+    private void setHistory(List<TimelineStart> starts) {
+        history = List.copyOf(starts);
+        timeline = history.getLast().timeline();
+        targetHistory = List.of();
     }
 
     private void fence(NodeCommand.ShutdownMode mode) {
@@ -998,8 +998,9 @@ final class SimulatedNode {
     private boolean isOnHistory(int streamTimeline, int from) {
         for (int index = 0; index < history.size(); index++) {
             if (history.get(index).timeline() == streamTimeline) {
-                return index + 1 == history.size()
-                        || from <= history.get(index + 1).at().value();
+                return history.stream()
+                        .skip(index + 1L)
+                        .allMatch(later -> from <= later.at().value());
             }
         }
         return false;
@@ -1029,8 +1030,17 @@ final class SimulatedNode {
         receivesFrom = source;
         receivedAt = world.now();
         lastKnownLsn = Optional.of(new Lsn(from + rows.size()));
-        timeline = streamTimeline;
-        history = starts;
+        if (streamTimeline > timeline && from < starts.getLast().at().value()) {
+            // The history file arrives before the rest of the previous timeline.
+            if (!targetHistory.equals(starts)) {
+                targetHistory = starts;
+                reachesTargetAt = world.now() + (world.random.nextInt(2) == 0 ? world.random.nextInt(8000) : 0);
+            }
+            if (world.now() < reachesTargetAt) {
+                return;
+            }
+        }
+        setHistory(starts);
         if (rows.isEmpty()) {
             return;
         }
