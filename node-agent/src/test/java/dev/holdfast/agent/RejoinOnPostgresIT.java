@@ -123,6 +123,33 @@ class RejoinOnPostgresIT extends RejoinTestBase {
         assertThat(c.sql(ROWS + " WHERE name IN ('missed', 'later')")).isEqualTo("2");
     }
 
+    /** The standby has the history file of a candidate that failed, and never replaces it with the primary's. */
+    @ParameterizedTest
+    @ValueSource(strings = {"00000002.history", "00000002.history 00000003.history"})
+    void standbyRejoinsWithHistoryFileOfAbandonedTimeline(String files) throws Exception {
+        AgentUnderTest a = create(agent("db-1"));
+        AgentUnderTest b = join(agent("db-2"), a);
+        AgentUnderTest c = join(agent("db-3"), a);
+        awaitReplay(c, a);
+        epoch++;
+        run(c, new CommandAction.Detach());
+        awaitReplay(b, a);
+        run(b, new CommandAction.Detach());
+        run(a, CRASH);
+        for (String file : files.split(" ")) {
+            Files.writeString(c.data().resolve("pg_wal").resolve(file), "1\t1/0\tno reason\n");
+        }
+        run(c, new CommandAction.Restart("target"));
+        run(b, new CommandAction.Promote(SyncQuorum.NONE));
+
+        assertThat(run(c, b.followAction()).detail()).startsWith("streaming");
+
+        prepare(b, "later");
+        b.sql("COMMIT PREPARED 'later'");
+        awaitReplay(c, b);
+        assertThat(c.sql(ROWS + " WHERE name = 'later'")).isEqualTo("1");
+    }
+
     /** A checkpoint writes the state files before it updates pg_control. */
     @Test
     void primaryKeepsPreparedTransactionAfterCrashDuringCheckpoint() throws Throwable {

@@ -75,6 +75,10 @@ class WalAndFilesTest {
         assertThat(history.misstatesCommonEnd(TimelineHistory.parse(3, "1 0/5000000\n2 0/3000100\n")))
                 .isFalse();
 
+        assertThat(history.continues(history)).isTrue();
+        assertThat(history.continues(TimelineHistory.parse(2, "1 0/5000000\n"))).isTrue();
+        assertThat(history.continues(TimelineHistory.parse(2, "1 0/5000008\n"))).isFalse();
+        assertThat(TimelineHistory.parse(2, "1 0/5000000\n").continues(history)).isFalse();
         assertThat(history.canStreamFrom(Lsn.parse("0/30000FF"))).isFalse();
         assertThat(history.canStreamFrom(Lsn.parse("0/3000100"))).isTrue();
         assertThat(TimelineHistory.parse(3, "1 0/3000100\n2 0/3000100\n").canStreamFrom(Lsn.ZERO))

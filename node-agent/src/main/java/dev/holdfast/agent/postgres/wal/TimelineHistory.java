@@ -5,6 +5,7 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -75,6 +76,11 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
             effective.add(limit.isBefore(fork.switchPoint()) ? new Fork(fork.timeline(), limit) : fork);
         }
         return effective.reversed();
+    }
+
+    /** Returns whether this history is the other one, or records it unchanged as its beginning. */
+    public boolean continues(TimelineHistory other) {
+        return Collections.indexOfSubList(lineage(), other.lineage()) == 0;
     }
 
     /** Returns the LSN up to which both have the same WAL, or empty if the timelines are equal or unrelated. */

@@ -77,6 +77,38 @@ public final class WalDirectory {
     }
 
     /**
+     * Returns the history of the timeline that recovery aims at, if this node has no WAL of it yet. Like PostgreSQL, this
+     * considers only consecutive timeline IDs.
+     *
+     * @throws PostgresException if {@code pg_wal} cannot be listed, or a history file is unreadable or malformed
+     */
+    public Optional<TimelineHistory> unreachedTarget() throws PostgresException {
+        Optional<TimelineHistory> target = Optional.empty();
+        Optional<TimelineHistory> next = readHistory(newestTimeline().orElse(TimelineHistory.FIRST) + 1);
+        while (next.isPresent()) {
+            target = next;
+            next = readHistory(next.get().timeline() + 1);
+        }
+        return target;
+    }
+
+    /**
+     * Deletes the history files of the {@linkplain #unreachedTarget unreached} timelines. The server must be stopped.
+     *
+     * @throws PostgresException if a file cannot be read or deleted. The call can be repeated
+     */
+    public void deleteUnreachedHistories() throws PostgresException {
+        for (var target = unreachedTarget(); target.isPresent(); target = unreachedTarget()) {
+            Path file = directory.resolve(TimelineHistory.fileName(target.get().timeline()));
+            try {
+                Files.delete(file);
+            } catch (IOException e) {
+                throw new PostgresException("Cannot delete " + file + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /**
      * Returns when this node created or received the timeline's history file; empty for the first timeline.
      *
      * @throws PostgresException if the modification time cannot be read for another reason than a missing file
