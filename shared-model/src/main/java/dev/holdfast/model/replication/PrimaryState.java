@@ -154,12 +154,15 @@ public record PrimaryState(
 
     public PrimaryState designatePrimary(
             NodeId candidate, WalPosition from, SyncQuorum settings, SyncQuorum newGuaranteed, long step) {
+        // A candidate from an older timeline skips the IDs whose history files it has. Only its confirmation shows
+        // that.
+        int highest = confirmed || opensNewTimeline() ? highestTimeline : highestTimeline + 1;
         return new PrimaryState(
                 candidate,
                 false,
                 history,
-                highestTimeline,
-                Math.max(highestTimeline, from.timeline() + 1),
+                highest,
+                Math.max(highest, from.timeline() + 1),
                 newGuaranteed,
                 settings,
                 step,

@@ -19,8 +19,7 @@ class PrimaryStateTest {
     void agreesWithTheContentOfWalAfterPromotionsAtAnyPosition() {
         for (int seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
-            PrimaryState state = PrimaryRecord.initial(new NodeId("a"), 1, SyncQuorum.NONE, Instant.EPOCH)
-                    .primaryState();
+            PrimaryState state = onTimeline(1);
             List<List<Integer>> wal = new ArrayList<>(List.of(Collections.nCopies(10, 1)));
             List<Integer> starts = new ArrayList<>(List.of(0));
             for (int timeline = 2; timeline <= 6; timeline++) {
@@ -51,12 +50,28 @@ class PrimaryStateTest {
     /** A standby skips the ID of a timeline whose history file it has. */
     @Test
     void recordsATimelineIdThatIsHigherThanExpected() {
-        PrimaryState state = PrimaryRecord.initial(new NodeId("a"), 2, SyncQuorum.NONE, Instant.EPOCH)
-                .primaryState()
-                .designatePrimary(new NodeId("b"), new WalPosition(1, new Lsn(50)), SyncQuorum.NONE, SyncQuorum.NONE, 2)
-                .confirmed(new WalPosition(3, new Lsn(60)), new Lsn(50));
+        PrimaryState state = designate(onTimeline(2), "b", 1).confirmed(new WalPosition(3, new Lsn(60)), new Lsn(50));
 
         assertThat(state.highestTimeline()).isEqualTo(3);
+    }
+
+    @Test
+    void assumesThatAnUnconfirmedPrimaryFromAnOlderTimelineSkippedAnId() {
+        assertThat(designate(designate(onTimeline(2), "b", 1), "c", 2).previousHighestTimeline())
+                .isEqualTo(3);
+        assertThat(designate(designate(onTimeline(2), "b", 2), "c", 2).previousHighestTimeline())
+                .isEqualTo(3);
+        assertThat(designate(onTimeline(2), "c", 2).previousHighestTimeline()).isEqualTo(2);
+    }
+
+    private static PrimaryState onTimeline(int timeline) {
+        return PrimaryRecord.initial(new NodeId("a"), timeline, SyncQuorum.NONE, Instant.EPOCH)
+                .primaryState();
+    }
+
+    private static PrimaryState designate(PrimaryState state, String candidate, int fromTimeline) {
+        return state.designatePrimary(
+                new NodeId(candidate), new WalPosition(fromTimeline, new Lsn(50)), SyncQuorum.NONE, SyncQuorum.NONE, 2);
     }
 
     private static int commonLength(List<Integer> first, List<Integer> second) {

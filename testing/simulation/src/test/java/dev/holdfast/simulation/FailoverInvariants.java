@@ -113,6 +113,7 @@ final class FailoverInvariants {
         if (designates) {
             requireNoOtherWriter(after.primaryState().primary());
             SimulatedNode candidate = world.node(after.primaryState().primary());
+            candidate.wal.forEach(abandoned::remove);
             if (before.primaryState().reliesOnLease()
                     || (guaranteeVoided && !after.possibleDataLosses().isEmpty())) {
                 recordLostWrites(candidate, after.fencingToken().epoch());
