@@ -13,7 +13,6 @@ import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.process.Postmaster;
 import dev.holdfast.agent.postgres.process.ServerObservation;
-import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDivergence;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.DivergedWal;
@@ -130,7 +129,13 @@ public final class StandbySetup {
             return ActionResult.of("streaming from " + upstream + ", a standby that has all WAL of this node");
         }
         gate.setUpstreamTimeline(primary.timeline());
-        forgetAbandonedTimelines(source, primary);
+        if (comparison.aimsAtAbandonedTimeline(source, primary)) {
+            log.warn(
+                    "Restarting the standby without the history file of a timeline that {} does not continue",
+                    upstream);
+            local.stop();
+            local.walDirectory().deleteUnreachedHistories();
+        }
         if (!local.isRunning() && canResumeAsStandby) {
             starter.start(Optional.of(upstream));
         }
@@ -158,24 +163,6 @@ public final class StandbySetup {
                     "streaming from " + upstream + (restored ? " after restoring WAL from the archive" : ""));
         }
         return replaceDiverged(upstream, source, primary, token);
-    }
-
-    /**
-     * Stops the server and deletes the history files that it received from a former primary, if it has no WAL of their
-     * timelines and the upstream does not continue them. PostgreSQL would keep the files, and wait for that WAL (18.6).
-     */
-    private void forgetAbandonedTimelines(PostgresClient source, ServerObservation primary)
-            throws PostgresException, InterruptedException {
-        Optional<TimelineHistory> target = local.walDirectory().unreachedTarget();
-        if (target.isPresent()
-                && !source.queryTimelineHistory(local.timeouts().call(), primary.timeline())
-                        .continues(target.get())) {
-            log.warn(
-                    "Restarting the standby, because it aims at the abandoned timeline {}",
-                    target.get().timeline());
-            local.stop();
-            local.walDirectory().deleteUnreachedHistories();
-        }
     }
 
     /**

@@ -100,7 +100,8 @@ public final class StandbyStarter {
             return !primary.inRecovery()
                     && control.state().wasStandby()
                     && control.systemIdentifier().equals(primary.systemIdentifier())
-                    && compare(source, primary).result() == WalComparison.Result.PREFIX;
+                    && compare(source, primary).result() == WalComparison.Result.PREFIX
+                    && !comparison.aimsAtAbandonedTimeline(source, primary);
         } catch (PostgresException e) {
             log.info("Not connecting to {} until its WAL can be compared: {}", upstream, e.getMessage());
             return false;
@@ -120,7 +121,7 @@ public final class StandbyStarter {
         WalDivergence.Local own = comparison.localEnd(primary.segmentSize());
         WalComparison.Result result = comparison.compare(own, source, primary);
         boolean isAhead = local.dataDirectory().isMarkedAhead()
-                ? result != WalComparison.Result.PREFIX
+                ? !result.isContained()
                 : result == WalComparison.Result.CONFLICTING && own.timeline() == primary.timeline();
         if (!isAhead) {
             forgetComparison();

@@ -30,7 +30,12 @@ record WalComparison(LocalServer local) {
         /** The node has WAL beyond the point at which the upstream's timeline forked, and can be rewound. */
         DIVERGED,
         /** The node has WAL that the upstream lacks, and the timeline history does not show where that begins. */
-        CONFLICTING
+        CONFLICTING;
+
+        /** Returns whether the upstream has all WAL of the node. */
+        boolean isContained() {
+            return this == PREFIX || this == UNSTREAMABLE;
+        }
     }
 
     /**
@@ -49,6 +54,17 @@ record WalComparison(LocalServer local) {
         Lsn end = local.walDirectory().scanFrom(control.checkpoint()).end();
         return new WalDivergence.Local(
                 local.walDirectory().timelineAt(end, segmentSize).orElse(control.timeline()), end, false);
+    }
+
+    /**
+     * Returns whether this node has the history file, but no WAL, of a timeline that the primary does not continue.
+     * PostgreSQL would keep that file, and wait for the switch point in it (18.6).
+     */
+    boolean aimsAtAbandonedTimeline(PostgresClient source, ServerObservation primary) throws PostgresException {
+        Optional<TimelineHistory> target = local.walDirectory().unreachedTarget();
+        return target.isPresent()
+                && !source.queryTimelineHistory(local.timeouts().call(), primary.timeline())
+                        .continues(target.get());
     }
 
     /** Compares the WAL that ends at {@code own} with that of a primary. */
