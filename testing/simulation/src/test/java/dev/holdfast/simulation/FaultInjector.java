@@ -38,6 +38,7 @@ final class FaultInjector {
     }
 
     void start() {
+        world.nodes.forEach(node -> node.mayReachTimelineLate = true);
         world.network.unreliable = world.random.nextInt(3) > 0;
         world.scheduler.after(500 + world.random.nextInt(500), this::injectNext);
     }
@@ -234,6 +235,7 @@ final class FaultInjector {
             node.diskFull = false;
             node.hangsOnPromotion = false;
             node.crashesOnPromotion = false;
+            node.mayReachTimelineLate = false;
             node.boot();
             node.restartAgent();
         }

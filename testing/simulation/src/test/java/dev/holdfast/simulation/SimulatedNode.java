@@ -103,6 +103,7 @@ final class SimulatedNode {
     boolean hangsOnPromotion;
     boolean crashesOnPromotion;
     boolean rewindFails;
+    boolean mayReachTimelineLate;
 
     /** Drift: commits are acknowledged without waiting for the quorum. */
     boolean commitsDoNotWait;
@@ -1030,7 +1031,9 @@ final class SimulatedNode {
         receivesFrom = source;
         receivedAt = world.now();
         lastKnownLsn = Optional.of(new Lsn(from + rows.size()));
-        if (streamTimeline > timeline && from < starts.getLast().at().value()) {
+        if (mayReachTimelineLate
+                && streamTimeline > timeline
+                && from < starts.getLast().at().value()) {
             // The history file arrives before the rest of the previous timeline.
             if (!targetHistory.equals(starts)) {
                 targetHistory = starts;
