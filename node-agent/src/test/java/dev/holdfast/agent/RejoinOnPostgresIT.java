@@ -125,8 +125,8 @@ class RejoinOnPostgresIT extends RejoinTestBase {
 
     /** The standby has the history file of a candidate that failed, and never replaces it with the primary's. */
     @ParameterizedTest
-    @ValueSource(strings = {"00000002.history", "00000002.history 00000003.history"})
-    void standbyRejoinsWithHistoryFileOfAbandonedTimeline(String files) throws Exception {
+    @ValueSource(ints = {2, 3})
+    void standbyRejoinsWithHistoryFileOfAbandonedTimeline(int newest) throws Exception {
         AgentUnderTest a = create(agent("db-1"));
         AgentUnderTest b = join(agent("db-2"), a);
         AgentUnderTest c = join(agent("db-3"), a);
@@ -136,8 +136,8 @@ class RejoinOnPostgresIT extends RejoinTestBase {
         awaitReplay(b, a);
         run(b, new CommandAction.Detach());
         run(a, CRASH);
-        for (String file : files.split(" ")) {
-            Files.writeString(c.data().resolve("pg_wal").resolve(file), "1\t1/0\tno reason\n");
+        for (int timeline = 2; timeline <= newest; timeline++) {
+            Files.writeString(c.data().resolve("pg_wal/0000000" + timeline + ".history"), "1\t1/0\tno reason\n");
         }
         run(c, new CommandAction.Restart("target"));
         run(b, new CommandAction.Promote(SyncQuorum.NONE));
