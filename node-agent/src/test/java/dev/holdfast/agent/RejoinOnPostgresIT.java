@@ -104,9 +104,7 @@ class RejoinOnPostgresIT extends RejoinTestBase {
         awaitReplay(c, a);
         epoch++;
         run(c, new CommandAction.Detach());
-        prepare(a, "missed");
-        a.sql("COMMIT PREPARED 'missed'");
-        awaitReplay(b, a);
+        commitAndReplay("missed", a, b);
         run(b, new CommandAction.Detach());
         String switchPoint = a.sql("SELECT pg_current_wal_lsn() + " + missingBytes);
         run(a, CRASH);
@@ -117,9 +115,7 @@ class RejoinOnPostgresIT extends RejoinTestBase {
 
         assertThat(run(c, b.followAction()).detail()).startsWith("cloned");
 
-        prepare(b, "later");
-        b.sql("COMMIT PREPARED 'later'");
-        awaitReplay(c, b);
+        commitAndReplay("later", b, c);
         assertThat(c.sql(ROWS + " WHERE name IN ('missed', 'later')")).isEqualTo("2");
     }
 
@@ -144,9 +140,7 @@ class RejoinOnPostgresIT extends RejoinTestBase {
 
         assertThat(run(c, b.followAction()).detail()).startsWith("streaming");
 
-        prepare(b, "later");
-        b.sql("COMMIT PREPARED 'later'");
-        awaitReplay(c, b);
+        commitAndReplay("later", b, c);
         assertThat(c.sql(ROWS + " WHERE name = 'later'")).isEqualTo("1");
     }
 
@@ -564,5 +558,11 @@ class RejoinOnPostgresIT extends RejoinTestBase {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    private void commitAndReplay(String name, AgentUnderTest primary, AgentUnderTest standby) throws Exception {
+        prepare(primary, name);
+        primary.sql("COMMIT PREPARED '" + name + "'");
+        awaitReplay(standby, primary);
     }
 }
