@@ -154,9 +154,7 @@ public record PrimaryState(
 
     public PrimaryState designatePrimary(
             NodeId candidate, WalPosition from, SyncQuorum settings, SyncQuorum newGuaranteed, long step) {
-        // A candidate from an older timeline skips the IDs whose history files it has. Only its confirmation shows
-        // that.
-        int highest = confirmed || opensNewTimeline() ? highestTimeline : highestTimeline + 1;
+        int highest = highestPossibleTimeline();
         return new PrimaryState(
                 candidate,
                 false,
@@ -169,6 +167,15 @@ public record PrimaryState(
                 Optional.empty(),
                 Optional.empty(),
                 Set.of());
+    }
+
+    /**
+     * A candidate from an older timeline skips the IDs whose history files it has, and only its confirmation shows that.
+     * Standbys follow no candidate beyond the successor of the accepted timeline, so further retries skip no more IDs.
+     */
+    private int highestPossibleTimeline() {
+        boolean mayHaveSkipped = !confirmed && !opensNewTimeline() && highestTimeline <= timeline() + 1;
+        return mayHaveSkipped ? highestTimeline + 1 : highestTimeline;
     }
 
     public PrimaryState withSettings(SyncQuorum newGuaranteed, SyncQuorum settings, long step) {

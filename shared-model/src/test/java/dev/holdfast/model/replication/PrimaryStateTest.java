@@ -64,6 +64,17 @@ class PrimaryStateTest {
         assertThat(designate(onTimeline(2), "c", 2).previousHighestTimeline()).isEqualTo(2);
     }
 
+    /** Every promotion to a reserved ID clones the former primary. */
+    @Test
+    void reservesOneSkippedIdHoweverOftenAPromotionIsRetried() {
+        PrimaryState state = onTimeline(1);
+        for (int attempt = 0; attempt < 10; attempt++) {
+            state = designate(state, "b", 1);
+        }
+
+        assertThat(state.highestTimeline()).isEqualTo(3);
+    }
+
     private static PrimaryState onTimeline(int timeline) {
         return PrimaryRecord.initial(new NodeId("a"), timeline, SyncQuorum.NONE, Instant.EPOCH)
                 .primaryState();
