@@ -165,7 +165,7 @@ public final class AttemptRecorder {
             }
         });
         if (cluster.settings().ejection().consecutiveFailures() > 0) {
-            ejectStalled(cluster, findings, now);
+            ejectStalled(cluster, findings);
         }
         if (!detector.needsLastResort(findings, now)
                 || cluster.settings().balancing().panicThreshold() == 0) {
@@ -176,13 +176,14 @@ public final class AttemptRecorder {
                 .toList();
     }
 
-    private void ejectStalled(RoutedCluster cluster, StallDetector.Findings findings, long now) {
+    private void ejectStalled(RoutedCluster cluster, StallDetector.Findings findings) {
         for (NodeId node : findings.stalled()) {
             NodeStats stats = nodes.of(node, cluster.id());
             meters.recordAttemptFailure(cluster.id(), node, STALLED);
             stats.setLastAttemptFailed(true);
             recordForEjection(stats, FailureKind.STALLED, STALLED);
-            stats.markLost(now);
+            // The node has received requests since the check began, and the detector no longer counts them.
+            stats.markLost(nanoClock.getAsLong());
             hints.reportFailure(node, STALLED);
         }
         if (findings.allSilent()) {
