@@ -85,11 +85,14 @@ class StalledNodeIT {
     }
 
     private boolean isEjected() {
-        return nodes.stream()
-                .anyMatch(node -> gateway.activity()
-                        .nodeView(new NodeId(node.name()))
-                        .ejectedUntil()
-                        .isPresent());
+        return nodes.stream().anyMatch(this::isEjected);
+    }
+
+    private boolean isEjected(TestNode node) {
+        return gateway.activity()
+                .nodeView(new NodeId(node.name()))
+                .ejectedUntil()
+                .isPresent();
     }
 
     private long badRequests() {
@@ -116,6 +119,7 @@ class StalledNodeIT {
         assertThat(badRequests()).isZero();
     }
 
+    /** A stall needs more requests if the working node has had several at once, so their number is not fixed. */
     @Test
     void movesARequestPastMoreStalledNodesThanItHasAttempts() {
         Stream.of("node-3", "node-4", "node-5").map(TestNode::new).forEach(nodes::add);
@@ -123,7 +127,10 @@ class StalledNodeIT {
         nodes.stream().skip(1).forEach(node -> hangOn(node, "/"));
         List<CompletableFuture<Integer>> sent = new ArrayList<>();
         await().pollInterval(Duration.ofMillis(20))
-                .until(() -> sent.add(send("GET", "/", TIMEOUT)) && sent.size() == 60);
+                .atMost(TIMEOUT)
+                .until(() -> sent.add(send("GET", "/", TIMEOUT))
+                        && nodes.stream().skip(1).allMatch(this::isEjected));
+        sent.add(send("GET", "/", TIMEOUT));
 
         assertThat(sent).extracting(CompletableFuture::join).containsOnly(200);
     }

@@ -391,6 +391,9 @@ public final class ForwardedRequest {
             long sentAt = nodeWaitStart(attempt);
             attempt.nodeStats().markSent(sentAt);
             stallDetector.recordSent(attempt.target().id(), clientKey(), sentAt);
+            if (hedged) {
+                stallDetector.recordMoved(attempt.target().id());
+            }
         }
     }
 

@@ -77,6 +77,10 @@ public final class StallDetector {
         private int length;
 
         private int requests;
+
+        /** The requests that come from other nodes. They arrive in bursts that say nothing about the service. */
+        private int moved;
+
         private long firstAt;
         private long lastAt;
         private long lastKey;
@@ -103,6 +107,7 @@ public final class StallDetector {
             if (length == 0) {
                 firstAt = now;
                 requests = 0;
+                moved = 0;
                 longestPeerRun = 0;
                 hasFailed = false;
             }
@@ -207,6 +212,16 @@ public final class StallDetector {
         clusterRun.add(0, now, required);
     }
 
+    /** Records that the request just given to {@link #recordSent} has been waiting for another node. */
+    public void recordMoved(NodeId node) {
+        Run run = runs.get(node);
+        if (run != null) {
+            synchronized (run) {
+                run.moved++;
+            }
+        }
+    }
+
     /** @param served false for a server error, which shows that its node responds, but not that others could */
     public void recordResponse(NodeId node, long sentAt, long now, boolean served) {
         Run run = runs.get(node);
@@ -258,8 +273,9 @@ public final class StallDetector {
 
     /** @param excess for how long the first request of the run has been overdue, compared with the one that ends it */
     private void learnFrom(Run run, long excess, long now) {
-        if (run.requests - 1 > recentPeerRun.get()) {
-            recentPeerRun.accumulateAndGet(run.requests - 1, Math::max);
+        int unanswered = run.requests - run.moved - 1;
+        if (unanswered > recentPeerRun.get()) {
+            recentPeerRun.accumulateAndGet(unanswered, Math::max);
         }
         if (excess >= 0 && !run.hasFailed) {
             run.overtaken = new Overtaken((int) Math.min(run.length, 1 + excess / SPACING), run.firstAt, now);

@@ -250,6 +250,24 @@ class StallDetectorTest {
                 .isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void needsMoreRequestsAfterABurstOnAPeerUnlessTheGatewayCausedIt(boolean moved) {
+        StallDetector detector = new StallDetector(0);
+        IntStream.of(0, 100, 200).forEach(at -> detector.recordSent(SLOWER, 0, at * MILLIS));
+        for (int i = 0; i < 8; i++) {
+            detector.recordSent(PEER, 0, 300 * MILLIS);
+            if (moved) {
+                detector.recordMoved(PEER);
+            }
+        }
+        detector.recordResponse(PEER, 300 * MILLIS, 310 * MILLIS, true);
+
+        assertThat(detector.check(1000 * MILLIS, 0, _ -> true, _ -> true, EjectedNodes.NONE)
+                        .stalled())
+                .isEqualTo(moved ? List.of(SLOWER) : List.of());
+    }
+
     @Test
     void findsAnEjectedNodeWithTheLastRequestThatItGot() {
         StallDetector detector = new StallDetector(0);
