@@ -3,6 +3,7 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.command.InterruptedCommand;
+import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
@@ -11,9 +12,12 @@ import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -95,6 +99,48 @@ class AgentCrashRecoveryIT {
             assertThat(b.report().position()).isEqualTo(detached.position());
             assertThat(b.report().upstream()).isEmpty();
         }
+    }
+
+    /** The control plane starts a stopped database before the first election only if it is reported as a primary. */
+    @Test
+    void reportsANewDatabaseWhoseFirstStartFailedAsAPrimary() throws Exception {
+        try (AgentUnderTest agent = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            try (var _ = new ServerSocket(agent.port, 1, InetAddress.getLoopbackAddress())) {
+                for (CommandAction action : List.of(new CommandAction.Create(), new CommandAction.Resume())) {
+                    assertThat(agent.api().execute(agent.command(1, 1, action)).outcome())
+                            .isEqualTo(CommandOutcome.FAILED);
+                    agent.stopAgent();
+                    assertThat(agent.start().report().role()).contains(PostgresRole.PRIMARY);
+                }
+            }
+
+            agent.execute(1, 1, new CommandAction.Resume());
+            agent.sql("CREATE TABLE ledger (id int PRIMARY KEY)");
+
+            assertNoRoleWithoutRecord(agent);
+        }
+    }
+
+    @Test
+    void forgetsThatADatabaseIsNewIfItsFirstStartCompletedUnobserved() throws Exception {
+        try (AgentUnderTest agent = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            agent.execute(1, 1, new CommandAction.Create());
+            agent.stopAgent();
+            Files.move(agent.directory.resolve("agent"), directory.resolve("unwritten"));
+            new DataDirectory(agent.data(), agent.data()).markNew(true);
+
+            agent.start().execute(1, 2, new CommandAction.Synchronize(SyncQuorum.NONE));
+
+            assertNoRoleWithoutRecord(agent);
+        }
+    }
+
+    /** Once a database has been in use, only the agent's record can tell that it is still the primary. */
+    private void assertNoRoleWithoutRecord(AgentUnderTest agent) throws IOException {
+        agent.execute(1, 3, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
+        agent.stopAgent();
+        Files.move(agent.directory.resolve("agent"), directory.resolve("lost"));
+        assertThat(agent.start().report().role()).isEmpty();
     }
 
     private static boolean hasRestarted(AgentUnderTest agent, long before) throws IOException {

@@ -208,7 +208,9 @@ public final class PostgresCommandHandler implements CommandHandler {
                 && engine.localServer().observe().role() == role;
     }
 
-    private static Result primaryResult(ActionResult result) {
+    /** Also ends the mark of a new database: from now on, the data may be used and then become stale. */
+    private Result primaryResult(ActionResult result) throws PostgresException {
+        engine.localServer().dataDirectory().markNew(false);
         return new Result(result.detail(), result.retainedDirectory(), Optional.of(PostgresRole.PRIMARY));
     }
 

@@ -329,9 +329,14 @@ final class ReportBuilder {
                 : Optional.empty();
     }
 
-    /** Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. */
+    /**
+     * Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. A new
+     * database whose first start has failed is a primary too, so that the control plane starts it.
+     */
     private Optional<PostgresRole> roleOfStopped(AgentRecord record) throws PostgresException {
-        if (record.mayBePromoted()
+        boolean isNew = record.assignment().isEmpty()
+                && engine.localServer().dataDirectory().isMarkedNew();
+        if ((isNew || record.mayBePromoted())
                 && !engine.localServer().isRunning()
                 && engine.queries().hasPrimaryData()) {
             return Optional.of(PostgresRole.PRIMARY);

@@ -61,6 +61,9 @@ public final class DataDirectory {
     /** Base backups omit it, and {@code pg_rewind} removes it. */
     private static final String TWO_PHASE_CHECKED = "pgsql_tmp.holdfast.twophase";
 
+    /** Written before new data becomes the data directory. Base backups omit it. */
+    private static final String NEW = "pgsql_tmp.holdfast.new";
+
     private final Path path;
     private final Path configuration;
 
@@ -440,6 +443,22 @@ public final class DataDirectory {
     public void markAhead(boolean isAhead) throws PostgresException {
         if (isAhead != isMarkedAhead()) {
             setMark(AHEAD, isAhead);
+        }
+    }
+
+    /** Returns whether the agent has created this database, and no command has yet left it running as the primary. */
+    public boolean isMarkedNew() {
+        return Files.exists(path.resolve(NEW));
+    }
+
+    /**
+     * Sets or clears the mark that {@link #isMarkedNew} reads.
+     *
+     * @throws PostgresException if the file that holds the mark cannot be written or deleted durably
+     */
+    public void markNew(boolean isNew) throws PostgresException {
+        if (isNew != isMarkedNew()) {
+            setMark(NEW, isNew);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.holdfast.agent.postgres.clone.InPlaceRewind;
 import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
 import dev.holdfast.agent.postgres.clone.WalFetcher;
+import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.DriftLog;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.process.GracefulShutdown;
@@ -155,6 +156,7 @@ public final class PostgresEngine {
                 initdbError = initdb.map(options -> new InitdbError(options, String.valueOf(e.getMessage())));
                 throw e;
             }
+            new DataDirectory(swap.stagingDirectory(), swap.stagingDirectory()).markNew(true);
             swap.swapIn(clock.instant());
         }
         // The rollout reports invalid parameters, but it cannot start until the cluster has a primary.
