@@ -20,6 +20,7 @@
     msg: The host cannot reach holdfast_address. If the network does not let hosts move an address, use holdfast_dns.
   when: holdfast_address | length > 0
 
+# The exit code 6 reports that the API was unreachable or failed, as it may on a host that is busy with new databases.
 - name: Apply the declarations, and wait for the first backups
   ansible.builtin.command: >-
     holdfast apply --filename /etc/holdfast/declarations.yaml --owner ansible --wait --timeout {{ holdfast_apply_timeout }}
@@ -27,6 +28,8 @@
   environment: "{{ holdfast_cli_environment }}"
   run_once: true
   register: holdfast_applied
+  until: holdfast_applied.rc != 6
+  delay: 10
   changed_when: holdfast_applied.stdout is search(' (created|configured)')
 
 - name: Wait until every node is the primary or streams from it
@@ -52,6 +55,9 @@
 
     - name: Restore the first backup of each new database into a scratch server
       ansible.builtin.command: holdfast verify {{ item }} --wait
+      register: holdfast_verified
+      until: holdfast_verified.rc != 6
+      delay: 10
       changed_when: true
       loop: "{{ holdfast_databases | reject('in', holdfast_layout.ports) }}"
 
