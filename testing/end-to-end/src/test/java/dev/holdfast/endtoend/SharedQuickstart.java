@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /** Provides one quickstart for all tests, and restores it to a healthy state before each test. */
 final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
 
-    /** A gateway responds slowly until the JIT compiler has run. */
+    /** The quickstart skips the gateway's warm-up, so a new gateway responds slowly until the JIT compiler has run. */
     private static final int WARM_UP_REQUESTS = 2_000;
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
@@ -29,21 +31,30 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return quickstart(context);
+        return shared(context).quickstart();
     }
 
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
         System.out.println("--- " + context.getDisplayName());
-        restore(quickstart(context));
+        Shared shared = shared(context);
+        RunningQuickstart quickstart = shared.quickstart();
+        restore(quickstart);
+        // The previous test may have restarted the gateway.
+        long gateway = quickstart.pid("gateway-service").orElseThrow();
+        if (shared.warmGatewayPids().add(gateway)) {
+            for (int request = 0; request < WARM_UP_REQUESTS; request++) {
+                Http.get(quickstart.gateway());
+            }
+        }
     }
 
-    private static RunningQuickstart quickstart(ExtensionContext context) {
-        return SharedInstallations.get(context, Shared.class, SharedQuickstart::start)
-                .quickstart();
+    private static Shared shared(ExtensionContext context) {
+        return SharedInstallations.get(context, Shared.class, SharedQuickstart::start);
     }
 
-    private record Shared(RunningQuickstart quickstart, Path directory) implements AutoCloseable {
+    private record Shared(RunningQuickstart quickstart, Path directory, Set<Long> warmGatewayPids)
+            implements AutoCloseable {
 
         @Override
         public void close() throws IOException {
@@ -57,10 +68,7 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
             Path directory = InMemoryTempDirFactory.create("holdfast end to end");
             RunningQuickstart quickstart =
                     RunningQuickstart.start(directory, RunningQuickstart.freePorts(), "--no-database");
-            for (int request = 0; request < WARM_UP_REQUESTS; request++) {
-                Http.get(quickstart.gateway());
-            }
-            return new Shared(quickstart, directory);
+            return new Shared(quickstart, directory, new HashSet<>());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
