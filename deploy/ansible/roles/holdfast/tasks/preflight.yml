@@ -98,6 +98,12 @@
         - "The ports of existing databases cannot change; they are {{ holdfast_layout.ports }}."
   ansible.builtin.assert: {that: holdfast_problems | length == 0, fail_msg: "{{ holdfast_problems }}", quiet: true}
 
+# The hosts read their clocks at different moments, so the check of the skew allows for the time that has passed.
+- name: Note the time
+  run_once: true
+  ansible.builtin.set_fact:
+    holdfast_clock_start: "{{ now().timestamp() }}"
+
 - name: Read the clock
   ansible.builtin.command: date +%s
   register: holdfast_clock
@@ -136,7 +142,8 @@
         - >-
           A failed first run started etcd with the address {{ holdfast_found.etcd_address }}. To change it, stop etcd and
           delete /var/lib/etcd/holdfast on every host.
-      - ["{{ skew | int | abs <= 5 }}", "The clock differs from the other hosts' by {{ skew }} s. Synchronize the clocks, for example with chrony."]
+      - - "{{ skew | int | abs <= 5 + now().timestamp() - holdfast_clock_start | float }}"
+        - "The clock differs from the other hosts' by {{ skew }} s. Synchronize the clocks, for example with chrony."
       - - "{{ (holdfast_clock.stdout | int - now().timestamp()) | abs < 300 }}"
         - "The clock differs by more than five minutes from that of the machine that runs Ansible, which dates the certificates."
       - ["{{ busy | length == 0 }}", "Other programs listen on the ports {{ busy }}. Stop them, or choose another port for the database."]

@@ -110,6 +110,23 @@ class AnsibleIT {
     }
 
     @Test
+    @Order(1)
+    void distinguishesAWrongClockFromASlowHost() throws Exception {
+        hosts.writeInventory(FLOATING + ONE_DATABASE);
+        String replaceDate = "echo -e '#!/bin/sh\\n%s' | install /dev/stdin /usr/local/bin/date";
+        hosts.on("host-1", replaceDate.formatted("sleep 15; /bin/date $*"));
+        hosts.on("host-2", replaceDate.formatted("/bin/date -d 4minutes $*"));
+
+        String output = hosts.attempt("install").output();
+
+        hosts.on("host-1", "rm /usr/local/bin/date");
+        hosts.on("host-2", "rm /usr/local/bin/date");
+        assertThat(output)
+                .containsPattern("fatal: .host-2.*The clock differs from the other hosts")
+                .doesNotContainPattern("fatal: .host-[13]");
+    }
+
+    @Test
     @Order(INSTALLATION)
     void installsWithoutARisk() throws Exception {
         hosts.writeInventory(FLOATING + ONE_DATABASE);
