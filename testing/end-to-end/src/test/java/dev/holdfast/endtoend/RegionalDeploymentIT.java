@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -312,30 +313,36 @@ class RegionalDeploymentIT {
         quickstart.killRegion("west");
         deployments.awaitField(evacuation, "cause", "FAILURE");
         deployments.awaitEvacuation("west", "EVACUATED");
+        // The window can pass before the last process of the region is ready.
+        FutureTask<Duration> window = new FutureTask<>(() -> measureStabilizationWindow(evacuation));
+        Thread.startVirtualThread(window);
         quickstart.startRegion("west");
         try (OpenLoopLoad load = startLightLoad()) {
-            AtomicReference<String> healthySince = new AtomicReference<>("");
-            await("the failback starts")
-                    .atMost(TIMEOUT)
-                    .pollInterval(Duration.ofMillis(200))
-                    .until(() -> {
-                        JsonNode resource = control.get(evacuation);
-                        if (resource.path("phase").asString().equals("FAILING_BACK")) {
-                            // From here on, healthySince refers to the current stage.
-                            return true;
-                        }
-                        resource.path("healthySince").asStringOpt().ifPresent(healthySince::set);
-                        return false;
-                    });
-            Instant failbackStartedAt =
-                    Instant.parse(control.get(evacuation).path("since").asString());
-            assertThat(Duration.between(Instant.parse(healthySince.get()), failbackStartedAt))
-                    .isGreaterThanOrEqualTo(Duration.ofSeconds(15));
+            assertThat(window.get()).isGreaterThanOrEqualTo(Duration.ofSeconds(15));
             deployments.awaitEvacuation("west", "ENDED");
             LoadReport report = load.stop();
             System.out.println("automatic failback: " + report);
             assertThat(report.errors()).isEmpty();
         }
+    }
+
+    /** Waits for the failback to start, and returns how long the region had been healthy by then. */
+    private Duration measureStabilizationWindow(String evacuation) {
+        AtomicReference<String> healthySince = new AtomicReference<>("");
+        JsonNode failingBack = await("the failback starts")
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> control.get(evacuation), resource -> {
+                    if (resource.path("phase").asString().equals("FAILING_BACK")) {
+                        // From here on, healthySince refers to the current stage.
+                        return true;
+                    }
+                    resource.path("healthySince").asStringOpt().ifPresent(healthySince::set);
+                    return false;
+                });
+        return Duration.between(
+                Instant.parse(healthySince.get()),
+                Instant.parse(failingBack.path("since").asString()));
     }
 
     @Test
